@@ -20,6 +20,22 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
 
   private static final long DEFAULT_ROUND_MILLIS = 250;
 
+  /** The constructor of {@link HubNode}. */
+  interface Factory {
+    HubNode create(Context context, Duration round, boolean isDirect, long maxMessageBytes);
+  }
+
+  private final Factory newNode;
+
+  /** Creates the program of the step {@code hub}. */
+  public HubProgram() {
+    this(HubNode::new);
+  }
+
+  HubProgram(Factory newNode) {
+    this.newNode = newNode;
+  }
+
   @Override
   public Class<Request> requestType() {
     return Request.class;
@@ -36,7 +52,7 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
     // In direct mode, the hub's rounds still connect the leaves that cannot reach each other.
     boolean isDirect = round(options).isZero();
     Duration round = isDirect ? Duration.ofMillis(DEFAULT_ROUND_MILLIS) : round(options);
-    HubNode node = new HubNode(context, round, isDirect, maxMessageBytes);
+    HubNode node = newNode.create(context, round, isDirect, maxMessageBytes);
     return new MemoryLimit<>(context, options, node, new ValueMeter(node.values(), options));
   }
 
@@ -46,9 +62,7 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
 
   @Override
   public Promises promises(Options options) {
-    return BroadcastProgram.faultTolerance()
-        .freshWithin(Duration.ofMillis(Math.max(3_000, 6 * round(options).toMillis())))
-        .withJournal(options);
+    return Guarantees.hub(round(options), options);
   }
 
   @Override

@@ -1,39 +1,27 @@
 package glomers.counter;
 
-import glomers.core.message.CounterVerbs.Request;
-import glomers.core.node.Hardship;
-import glomers.core.node.NodeProgram;
-import glomers.core.node.Promises;
-import glomers.core.node.Promises.Down;
-import glomers.core.node.Promises.Durability;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
-import glomers.counter.quiescent.QuiescentProgram;
+import glomers.counter.quiescent.QuiescentNode;
 
-/** Challenge 4. Its steps lead from the obvious solution to the best one, which is the default. */
+/**
+ * Challenge 4: a grow-only counter.
+ *
+ * <p>Each step is a complete solution. {@link Guarantees} lists the faults that each step
+ * tolerates, and {@link Wiring} turns each node into a program.
+ */
 public final class CounterProgram {
 
   private CounterProgram() {}
 
-  /** Runs the solution that {@code --step} names on STDIN and STDOUT. */
+  /** Runs the step that {@code --step} names, or the last one, on STDIN and STDOUT. */
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        Step.strict(
-            "seq-kv",
-            NodeProgram.of(Request.class, SeqKvNode::new)
-                .promising(
-                    Promises.DEFAULTS
-                        .alsoTolerating(Hardship.KILL)
-                        .underKills(Down.ALL, Durability.CLUSTER))),
-        Step.strict("sum", NodeProgram.of(Request.class, SumNode.Sum.class, SumNode::new)),
-        Step.strict(
-            "g-counter",
-            NodeProgram.of(Request.class, GCounterNode.State.class, GCounterNode::new)),
-        Step.strict(
-            "turns",
-            NodeProgram.of(Request.class, TurnsNode.State.class, TurnsNode::new)
-                .promising(QuiescentProgram.faultTolerance(TurnsNode.ROUND))),
-        Step.strict("quiescent", new QuiescentProgram()).formerly("deltas"));
+        Step.strict("seq-kv", Wiring.seqKv(SeqKvNode::new)),
+        Step.strict("sum", Wiring.sum(SumNode::new)),
+        Step.strict("g-counter", Wiring.gCounter(GCounterNode::new)),
+        Step.strict("turns", Wiring.turns(TurnsNode::new)),
+        Step.strict("quiescent", Wiring.quiescent(QuiescentNode::new)).formerly("deltas"));
   }
 }

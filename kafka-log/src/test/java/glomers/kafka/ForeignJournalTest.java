@@ -29,7 +29,7 @@ class ForeignJournalTest {
         "{'src':'c0','dest':'n1','body':{'type':'init','node_id':'n1','node_ids':['n1']}}\n";
     var runtime =
         new StdioRuntime(
-            KafkaProgram.raft(),
+            Scenario.raft(),
             List.of("--data", folder.toString()),
             new ByteArrayInputStream(init.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
             OutputStream.nullOutputStream(),

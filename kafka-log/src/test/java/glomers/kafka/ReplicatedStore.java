@@ -66,7 +66,7 @@ final class ReplicatedStore<P extends PeerMessage> implements Node<Request, P> {
 
   /** Returns a broken store that answers reads from its local state. */
   static NodeProgram<Request, RaftMessage> readingLocally() {
-    return program(KafkaProgram.raft(), true);
+    return program(Scenario.raft(), true);
   }
 
   private static <P extends PeerMessage> NodeProgram<Request, P> program(
@@ -79,7 +79,7 @@ final class ReplicatedStore<P extends PeerMessage> implements Node<Request, P> {
 
   /** Runs the node on STDIN and STDOUT. */
   public static void main(String[] commandLine) {
-    Nodes.run(commandLine, on(KafkaProgram.raft()));
+    Nodes.run(commandLine, on(Scenario.raft()));
   }
 
   /** The log node's context. It turns the log's replies into replies to the store's clients. */

@@ -57,7 +57,7 @@ class RestoredJournalTest {
     }
     var log = new ByteArrayOutputStream();
     new StdioRuntime(
-            KafkaProgram.raft(),
+            Scenario.raft(),
             List.of("--data", folder.toString(), "--segment-entries", "4"),
             new ByteArrayInputStream(input.toString().getBytes(StandardCharsets.UTF_8)),
             OutputStream.nullOutputStream(),

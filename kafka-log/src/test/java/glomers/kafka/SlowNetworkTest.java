@@ -41,7 +41,7 @@ class SlowNetworkTest {
 
   private static final long MILLISECOND = 1_000_000;
 
-  private final MessageCodec codec = MessageCodec.forProgram(KafkaProgram.raft());
+  private final MessageCodec codec = MessageCodec.forProgram(Scenario.raft());
   private final TimerQueue inTransit = new TimerQueue();
   private final Map<String, NodeHost> hosts = new TreeMap<>();
   private final Map<String, Long> linkFreeAtNanos = new TreeMap<>();
@@ -78,7 +78,7 @@ class SlowNetworkTest {
     List<String> names = IntStream.range(0, nodes).mapToObj(i -> "n" + i).toList();
     for (String name : names) {
       Platform platform = new SlowPlatform(name, latencyMillis);
-      hosts.put(name, new NodeHost(KafkaProgram.raft(), Options.parse(List.of()), platform));
+      hosts.put(name, new NodeHost(Scenario.raft(), Options.parse(List.of()), platform));
       hosts
           .get(name)
           .receive(new Inbound.Delivered(new Message<>("c0", name, new Init(name, names))));

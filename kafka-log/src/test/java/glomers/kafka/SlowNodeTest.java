@@ -15,7 +15,7 @@ final class SlowNodeTest {
   @CsvSource({"3, n0, 400", "3, n2, 400", "5, n2, 400", "3, n2, 1000"})
   void sends_succeed_at_every_node(int nodes, String name, int latencyMillis) {
     var slow = new SlowNode(name, Duration.ofMillis(latencyMillis));
-    Scenario log = Scenario.of(slow.in(KafkaProgram.raft()), nodes);
+    Scenario log = Scenario.of(slow.in(Scenario.raft()), nodes);
     List<String> names = log.cluster().names();
     log.run(2_000);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 final class StoreTest {
 
-  private static final NodeProgram<?, ?> STORE = ReplicatedStore.on(KafkaProgram.raft());
+  private static final NodeProgram<?, ?> STORE = ReplicatedStore.on(Scenario.raft());
 
   private static final TestOptions FLAGS =
       TestOptions.defaults("lin-kv", 3)

@@ -35,7 +35,7 @@ final class ExercisesTest {
   }
 
   private static boolean isEntryPoint(Path source) {
-    return source.toString().endsWith("Program.java");
+    return source.toString().endsWith("Program.java") || source.endsWith("Wiring.java");
   }
 
   private static List<Path> javaFiles(Path folder) throws IOException {

@@ -18,18 +18,18 @@ final class BrokenTransactionsTest {
   @Tag("integration")
   @Test
   void the_real_program_is_valid_under_all_these_conditions() {
-    calm("causal-cerone").first(1).areValid(TxnProgram.deltas());
-    storm("causal-cerone").first(2).areValid(TxnProgram.deltas());
-    stormWithRetries("causal-cerone").first(2).areValid(TxnProgram.deltas());
-    alone("strict-serializable").first(1).areValid(TxnProgram.deltas());
+    calm("causal-cerone").first(1).areValid(Txns.deltas());
+    storm("causal-cerone").first(2).areValid(Txns.deltas());
+    stormWithRetries("causal-cerone").first(2).areValid(Txns.deltas());
+    alone("strict-serializable").first(1).areValid(Txns.deltas());
   }
 
   @Tag("integration")
   @Test
   void the_real_program_has_bounded_staleness_but_one_that_gossips_only_when_idle_does_not() {
-    busy("causal-cerone").first(1).withBoundedStaleness().areValid(TxnProgram.deltas());
-    stormWithRetries("causal-cerone").first(2).withBoundedStaleness().areValid(TxnProgram.deltas());
-    var silent = new SilentWhileBusy<>(TxnProgram.deltas(), request -> true);
+    busy("causal-cerone").first(1).withBoundedStaleness().areValid(Txns.deltas());
+    stormWithRetries("causal-cerone").first(2).withBoundedStaleness().areValid(Txns.deltas());
+    var silent = new SilentWhileBusy<>(Txns.deltas(), request -> true);
     busy("causal-cerone").first(1).areValid(silent);
     assertThat(busy("causal-cerone").withBoundedStaleness().anomalies(silent))
         .containsExactly("stale-read");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 final class ConnectivityTest {
 
-  private static final Promises PROMISES = TxnProgram.deltas().promises(Options.parse(List.of()));
+  private static final Promises PROMISES = Txns.deltas().promises(Options.parse(List.of()));
   private static final Duration STALENESS = PROMISES.staleness().orElseThrow();
 
   @Test
@@ -68,7 +68,7 @@ final class ConnectivityTest {
 
   private static ScriptedCluster idleCluster(int size) {
     ScriptedCluster cluster =
-        ScriptedCluster.of(TxnProgram.deltas(), size, 1).latency(PROMISES.longestLatency());
+        ScriptedCluster.of(Txns.deltas(), size, 1).latency(PROMISES.longestLatency());
     cluster.run(PROMISES.recovery());
     return cluster;
   }

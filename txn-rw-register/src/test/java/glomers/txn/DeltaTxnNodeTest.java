@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeltaTxnNodeTest {
 
   private static ScriptedCluster cluster(int nodes, String... arguments) {
-    ScriptedCluster cluster = ScriptedCluster.of(TxnProgram.deltas(), nodes, 1, arguments);
+    ScriptedCluster cluster = ScriptedCluster.of(Txns.deltas(), nodes, 1, arguments);
     cluster.run(Duration.ofSeconds(2));
     cluster.takeTrace(); // the initial exchange
     return cluster;

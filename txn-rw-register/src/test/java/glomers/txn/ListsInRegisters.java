@@ -31,7 +31,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class ListsInRegisters implements NodeProgram<Request, DeltaMessage> {
 
-  private final NodeProgram<TxnVerbs.Request, DeltaMessage> registers = TxnProgram.deltas();
+  private final NodeProgram<TxnVerbs.Request, DeltaMessage> registers = Txns.deltas();
 
   @Override
   public Class<Request> requestType() {

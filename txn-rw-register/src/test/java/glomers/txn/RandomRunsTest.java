@@ -132,7 +132,7 @@ final class RandomRunsTest {
     for (long seed = 0; seed < Seeds.times(3); seed++) {
       ScriptedCluster cluster =
           ScriptedCluster.of(
-                  TxnProgram.deltas(), nodes, seed, "--max-message-bytes", "" + maxMessageBytes)
+                  Txns.deltas(), nodes, seed, "--max-message-bytes", "" + maxMessageBytes)
               .latency(Duration.ofMillis(5));
       writeUnderFaults(cluster, new Random(seed));
       cluster.run(Duration.ofSeconds(2));

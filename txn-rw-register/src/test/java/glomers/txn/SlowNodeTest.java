@@ -56,7 +56,7 @@ final class SlowNodeTest {
 
   @Test
   void the_offers_of_25_nodes_spread_within_seconds() {
-    cluster = ScriptedCluster.of(TxnProgram.deltas(), 25, 1, "--max-message-bytes", "1000");
+    cluster = ScriptedCluster.of(Txns.deltas(), 25, 1, "--max-message-bytes", "1000");
     cluster.latency(Duration.ofMillis(100));
     String large = "'" + "x".repeat(1_200) + "'";
     cluster.names().forEach(node -> run(cluster, node, w("large-" + node, large), w(node, "1")));
@@ -82,7 +82,7 @@ final class SlowNodeTest {
 
   /** Makes n0 reachable for 0.4 s of every 4 s, and returns how far n2 fell behind n1. */
   private long worstLagMillisWhileN0Flaps(int bytes, String... options) {
-    cluster = ScriptedCluster.of(TxnProgram.deltas(), 3, 1, options);
+    cluster = ScriptedCluster.of(Txns.deltas(), 3, 1, options);
     cluster.latency(Duration.ofMillis(100));
     value = "'" + "x".repeat(bytes) + "'";
     long worstLag = 0;
@@ -105,7 +105,7 @@ final class SlowNodeTest {
 
   private void start(int nodes, int latencyMillis, int bytes, String... options) {
     var slow = new SlowNode("n0", Duration.ofMillis(latencyMillis));
-    cluster = ScriptedCluster.of(slow.in(TxnProgram.deltas()), nodes, 1, options);
+    cluster = ScriptedCluster.of(slow.in(Txns.deltas()), nodes, 1, options);
     cluster.latency(Duration.ofMillis(1));
     value = "'" + "x".repeat(bytes) + "'";
     keepWriting(2_000);

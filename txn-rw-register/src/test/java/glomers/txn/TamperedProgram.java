@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
  */
 abstract class TamperedProgram implements NodeProgram<Request, DeltaMessage> {
 
-  private final NodeProgram<Request, DeltaMessage> real = TxnProgram.deltas();
+  private final NodeProgram<Request, DeltaMessage> real = Txns.deltas();
 
   @Override
   public final Class<Request> requestType() {

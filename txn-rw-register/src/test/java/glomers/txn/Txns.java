@@ -4,10 +4,13 @@ import glomers.bench.script.Call;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.TxnVerbs.Function;
 import glomers.core.message.TxnVerbs.Operation;
+import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
+import glomers.txn.deltas.DeltaMessage;
+import glomers.txn.deltas.DeltaTxnNode;
 import java.util.Arrays;
 import java.util.List;
 import tools.jackson.databind.DeserializationFeature;
@@ -30,6 +33,11 @@ public final class Txns {
   /** Returns the step with the given name. */
   public static NodeProgram<?, ?> step(String name) {
     return Nodes.programOf(TxnProgram::main, "--step", name);
+  }
+
+  /** Returns the last step, with its message types. */
+  static NodeProgram<Request, DeltaMessage> deltas() {
+    return Wiring.deltas(DeltaTxnNode::new);
   }
 
   /** Parses JSON in which single quotes stand for double quotes. */

@@ -39,7 +39,7 @@ final class UpdatesOfOneNodeTest {
       latency = 5,
       seeds = 4)
   void two_updates_on_one_node_never_overwrite_the_same_version(Seeds seeds) {
-    assertThat(seeds.histories(TxnProgram.deltas()))
+    assertThat(seeds.histories(Txns.deltas()))
         .isNotEmpty()
         .allSatisfy(history -> assertThat(updatesMadeTwice(history)).isEmpty());
     assertThat(seeds.histories(new LostUpdateWithinNode()))

@@ -8,7 +8,10 @@ import glomers.core.message.Reply;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** The messages between nodes. In each of them, {@code known} is the sender's version vector. */
+/**
+ * The peer messages of the step {@code hub}, which shares none with the earlier steps. In each of
+ * them, {@code known} is the sender's version vector.
+ */
 public sealed interface Gossip extends PeerMessage {
 
   /**

@@ -8,7 +8,8 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One half of an anti-entropy exchange.
+ * One half of an anti-entropy exchange, and the only peer message of the steps {@code gossip} and
+ * {@code star}.
  *
  * @param known the sender's version vector
  * @param segments the values that the sender believes the receiver is missing

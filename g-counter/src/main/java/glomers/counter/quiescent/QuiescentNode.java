@@ -62,7 +62,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   private final Set<String> knownBy = new TreeSet<>();
 
   /** Creates a node, and restores its adds from the journal if it has one. */
-  QuiescentNode(Context context, Duration roundLength) {
+  public QuiescentNode(Context context, Duration roundLength) {
     this.context = context;
     this.roundLength = roundLength;
     schedule = new GossipSchedule(context);

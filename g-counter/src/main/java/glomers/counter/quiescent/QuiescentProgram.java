@@ -2,28 +2,34 @@ package glomers.counter.quiescent;
 
 import glomers.core.message.CounterVerbs.Request;
 import glomers.core.node.Context;
-import glomers.core.node.Hardship;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
-import glomers.core.node.Promises.Down;
-import glomers.core.node.Promises.Durability;
 import glomers.core.node.Tunable;
+import glomers.counter.Guarantees;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Runs {@link QuiescentNode}. A longer {@code --round-millis} saves messages and adds latency. */
 public final class QuiescentProgram implements NodeProgram<Request, QuiescentNode.Gossip> {
 
-  /** Returns the guarantees of a step that gossips once per round and deduplicates requests. */
+  private final BiFunction<Context, Duration, QuiescentNode> newNode;
+
+  /** Creates the program of the step {@code quiescent}. */
+  public QuiescentProgram() {
+    this(QuiescentNode::new);
+  }
+
+  /** Creates a program that passes each node's context and round length to {@code newNode}. */
+  public QuiescentProgram(BiFunction<Context, Duration, QuiescentNode> newNode) {
+    this.newNode = newNode;
+  }
+
+  /** Returns {@link Guarantees#turns}. */
   public static Promises faultTolerance(Duration roundLength) {
-    return Promises.DEFAULTS
-        .toleratingStandardFaultsExcept(Hardship.REPETITION_ELSEWHERE)
-        .alsoTolerating(Hardship.ONE_WAY, Hardship.CLOCK)
-        .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
-        .totallyAvailable()
-        .freshWithin(Duration.ofMillis(Math.max(3_000, 12 * roundLength.toMillis())));
+    return Guarantees.turns(roundLength);
   }
 
   @Override
@@ -38,7 +44,7 @@ public final class QuiescentProgram implements NodeProgram<Request, QuiescentNod
 
   @Override
   public Node<Request, QuiescentNode.Gossip> create(Context context, Options options) {
-    return new QuiescentNode(context, roundLength(options));
+    return newNode.apply(context, roundLength(options));
   }
 
   private static Duration roundLength(Options options) {
@@ -47,7 +53,7 @@ public final class QuiescentProgram implements NodeProgram<Request, QuiescentNod
 
   @Override
   public Promises promises(Options options) {
-    return faultTolerance(roundLength(options)).withJournal(options);
+    return Guarantees.quiescent(roundLength(options), options);
   }
 
   @Override

@@ -1,0 +1,48 @@
+package glomers.counter;
+
+import static glomers.core.node.Hardship.CLOCK;
+import static glomers.core.node.Hardship.KILL;
+import static glomers.core.node.Hardship.ONE_WAY;
+import static glomers.core.node.Hardship.REPETITION;
+
+import glomers.core.node.Options;
+import glomers.core.node.Promises;
+import glomers.core.node.Promises.Down;
+import glomers.core.node.Promises.Durability;
+import java.time.Duration;
+
+/**
+ * What each step guarantees, in the order of the lesson's table. The bench's {@code swarm} command
+ * tests these declarations.
+ *
+ * <p>{@link Promises#DEFAULTS} tolerates network faults and pauses. {@code REPETITION} is a retry
+ * at the same node.
+ */
+public final class Guarantees {
+
+  private Guarantees() {}
+
+  static Promises seqKv() {
+    return Promises.DEFAULTS.alsoTolerating(KILL).underKills(Down.ALL, Durability.CLUSTER);
+  }
+
+  // The naive step sum declares nothing.
+
+  static Promises gCounter() {
+    return Promises.DEFAULTS;
+  }
+
+  /** Returns the guarantees of a step that gossips once per round and deduplicates requests. */
+  public static Promises turns(Duration round) {
+    return Promises.DEFAULTS
+        .alsoTolerating(ONE_WAY, CLOCK, REPETITION, KILL)
+        .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
+        .totallyAvailable()
+        .freshWithin(Duration.ofMillis(Math.max(3_000, 12 * round.toMillis())));
+  }
+
+  /** Returns the guarantees of {@code turns}. With a disk, all nodes may crash. */
+  public static Promises quiescent(Duration round, Options options) {
+    return turns(round).withJournal(options);
+  }
+}
