@@ -2,7 +2,7 @@ package glomers.kafka.raft.diskless;
 
 import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
-import glomers.kafka.raft.paper.Membership;
+import glomers.kafka.raft.paper.Majority;
 import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Command.AdmitVoter;
 import glomers.kafka.topics.Entry;
@@ -28,10 +28,9 @@ import java.util.TreeSet;
  * its vote would elect n2, and the entry would be lost. Instead, n1 counts only after n0 and n2
  * have stored its admission, and by then both have the entry.
  */
-public final class VoterAdmission implements Membership, ReplicatedLog.Listener<Entry> {
+public final class VoterAdmission extends Majority implements ReplicatedLog.Listener<Entry> {
 
   private final String self;
-  private final int clusterSize;
   private final boolean isFirstNode;
   private final ReplicatedLog<Entry> log;
 
@@ -40,9 +39,9 @@ public final class VoterAdmission implements Membership, ReplicatedLog.Listener<
 
   /** Admits the nodes' own names from the start: they are the IDs of voters that never forget. */
   public VoterAdmission(Context context, String self, ReplicatedLog<Entry> log) {
+    super(context.members().size());
     this.self = self;
     this.log = log;
-    clusterSize = context.members().size();
     isFirstNode = context.self().equals(context.members().getFirst());
     admitted.addAll(context.members());
     log.addListener(this);
@@ -53,22 +52,13 @@ public final class VoterAdmission implements Membership, ReplicatedLog.Listener<
     return self;
   }
 
-  /** Returns whether a voter's votes and copies count towards a quorum. */
-  boolean counts(String voter) {
-    return admitted.contains(voter) || uncommitted.contains(AdmitVoter.founding(voter));
-  }
-
-  private long count(Collection<String> voters) {
-    return voters.stream().filter(this::counts).count();
-  }
-
   /**
-   * Counts the admitted voters. Two incarnations of a node never commit an entry together: the old
+   * Counts only admitted voters. Two incarnations of a node never commit an entry together: the old
    * one stored only entries that precede the admission of the new one, which is already committed.
    */
   @Override
-  public boolean isQuorum(Collection<String> voters) {
-    return 2 * count(voters) > clusterSize;
+  protected boolean counts(String voter) {
+    return admitted.contains(voter) || uncommitted.contains(AdmitVoter.founding(voter));
   }
 
   @Override

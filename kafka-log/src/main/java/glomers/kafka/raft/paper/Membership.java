@@ -4,7 +4,7 @@ import glomers.kafka.topics.Command;
 import java.util.Collection;
 import java.util.List;
 
-/** Says which servers form a quorum. In the paper, any majority does. */
+/** Says which servers form a quorum. {@link Majority} has the paper's rule. */
 public interface Membership {
 
   /** Returns this server's ID. A node that loses its storage comes back as a different server. */

@@ -345,12 +345,19 @@ public final class Raft {
    * the peer's term, because a leader of an earlier term may lack the entry, and would overwrite
    * it.
    */
-  public void observeCommit(long peerTerm, Position entry) {
-    long index = entry.offset();
-    if (index > commitIndex && log.hasEntry(index, entry.epoch())) {
+  public void observeCommit(long peerTerm, Position endOfEntry) {
+    long index = indexOfEntryBefore(endOfEntry);
+    if (index > commitIndex && log.hasEntry(index, endOfEntry.epoch())) {
       observeTerm(peerTerm);
       commitUpTo(index);
     }
+  }
+
+  /**
+   * Converts an offset to an index: n entries precede offset n, and the last of them has index n.
+   */
+  private static long indexOfEntryBefore(Position position) {
+    return position.offset();
   }
 
   // ------------------------------------------------------------------------------- Queries
