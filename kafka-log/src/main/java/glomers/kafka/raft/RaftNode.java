@@ -38,8 +38,8 @@ import tools.jackson.databind.JsonNode;
  * </ol>
  *
  * <p>{@link Elections} replaces a failed leader, and {@link QuorumCheck} deposes an isolated one.
- * You can skip the packages {@code storage}, {@code diskless} and {@code server}, because none of
- * these classes depends on them. {@code RaftServer.create} connects all parts.
+ * You can skip the packages {@code storage}, {@code diskless}, {@code legacy} and {@code server},
+ * because none of these classes depends on them. {@code RaftServer.create} connects all parts.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of a minority. With a disk, all nodes may crash.

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  * too many. The rows are the same in memory and in the archive, so a restart has nothing to
  * rebuild.
  */
-final class KeyTable {
+public final class KeyTable {
 
   /** The number of bits in a row's page set. */
   static final int MAX_PAGES = Integer.SIZE;
@@ -36,11 +36,11 @@ final class KeyTable {
   }
 
   /** Collects the messages of a segment, in any order. */
-  static final class Builder {
+  public static final class Builder {
     private final LongStream.Builder hashesAndPositions = LongStream.builder();
 
     /** Adds a message by its position in the segment, which must fit into 16 bits. */
-    void add(String key, int position) {
+    public void add(String key, int position) {
       hashesAndPositions.add((long) hash(key) << Integer.SIZE | position);
     }
 

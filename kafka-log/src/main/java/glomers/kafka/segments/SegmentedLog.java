@@ -105,7 +105,17 @@ public final class SegmentedLog implements MessageLog<Entry> {
     activeHeapBytes = 0;
   }
 
-  void appendIndex(Segment segment) {
+  /** Indexes a page that is already in the archive, as a segment of its own. */
+  public void indexPage(long firstOffset, int entries, Address page, KeyTable.Builder keys) {
+    appendIndex(Segment.of(firstOffset, entries, List.of(page), keys));
+  }
+
+  /** Fails if the archive is too short to hold a page, or the page is damaged. */
+  public void checkPage(Address page) {
+    load(page);
+  }
+
+  private void appendIndex(Segment segment) {
     lastIndex = Optional.of(indexes().append(segment.toIndex(lastIndex)));
     add(segment);
   }
@@ -158,7 +168,7 @@ public final class SegmentedLog implements MessageLog<Entry> {
     return first == null ? sealed.values() : sealed.tailMap(first).values();
   }
 
-  Page load(Address address) {
+  private Page load(Address address) {
     return cache
         .get(address)
         .orElseGet(() -> {
