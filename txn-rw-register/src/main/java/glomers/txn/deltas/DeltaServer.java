@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * Replies to the requests of peers. A large delta is kept as a snapshot while the peer fetches it,
- * so that all its pages show the registers at the same moment.
+ * so that all its pages show the registers at the same moment. Pages from the live registers could
+ * fall behind a steady stream of writes forever.
  */
 final class DeltaServer {
 
