@@ -22,7 +22,6 @@ import java.util.List;
  */
 final class Guarantees {
 
-  private static final List<String> NONE = List.of();
   private static final List<String> READ_UNCOMMITTED = List.of("read-uncommitted");
   private static final List<String> READ_COMMITTED = List.of("read-committed");
   private static final List<String> CAUSAL = List.of("causal-cerone");
@@ -32,16 +31,16 @@ final class Guarantees {
   // The naive steps one-node and last-writer declare nothing.
 
   static Promises readUncommitted() {
-    return Promises.DEFAULTS.totallyAvailable().consistent(READ_UNCOMMITTED, NONE);
+    return Promises.DEFAULTS.totallyAvailable().consistent(READ_UNCOMMITTED, List.of());
   }
 
   static Promises readCommitted() {
-    return Promises.DEFAULTS.totallyAvailable().consistent(READ_COMMITTED, NONE);
+    return Promises.DEFAULTS.totallyAvailable().consistent(READ_COMMITTED, List.of());
   }
 
   /** A node that aborts transactions is not totally available. */
   static Promises optimistic(boolean aborts) {
-    return aborts ? Promises.DEFAULTS.consistent(READ_COMMITTED, NONE) : readCommitted();
+    return aborts ? Promises.DEFAULTS.consistent(READ_COMMITTED, List.of()) : readCommitted();
   }
 
   /** A crash can undo what a client has read, so only read committed holds after crashes. */

@@ -47,8 +47,7 @@ final class Downloader {
   private final Map<String, Download> downloadsByPeer = new HashMap<>();
 
   private Download bulk; // null between bulk downloads
-  private long bulkProgress;
-  private long bulkStallsAtNanos;
+  private long lastBulkProgressNanos = Long.MIN_VALUE; // its start, or its latest page
 
   /** The peers whose offers were declined since the bulk download began. */
   private final Set<String> declined = new HashSet<>();
@@ -65,19 +64,15 @@ final class Downloader {
   }
 
   private boolean isBulkAdvancing() {
-    return bulk != null && context.nanoTime() <= bulkStallsAtNanos;
-  }
-
-  /** Returns a counter that grows whenever a bulk download starts or receives a page. */
-  long bulkProgress() {
-    return bulkProgress;
+    long silentNanos = context.nanoTime() - lastBulkProgressNanos;
+    return bulk != null && silentNanos <= TIMEOUTS_UNTIL_STALLED * bulk.retries().max().toNanos();
   }
 
   /** Accepts or declines an offer. The node pulls from the peer again in either case. */
-  void onOffer(String peer, Offer offer, long bulkProgressAtPull) {
+  void onOffer(String peer, Offer offer, long pulledAtNanos) {
     if (canFetchImmediately(offer)) {
       start(peer, offer);
-    } else if (isBulkAdvancing() || bulkProgress != bulkProgressAtPull) {
+    } else if (isBulkAdvancing() || lastBulkProgressNanos >= pulledAtNanos) {
       declined.add(peer); // the offer may repeat pages that are arriving or have arrived
     } else {
       if (bulk != null) {
@@ -85,7 +80,7 @@ final class Downloader {
       }
       declined.clear();
       bulk = start(peer, offer);
-      recordBulkProgress();
+      lastBulkProgressNanos = context.nanoTime();
     }
   }
 
@@ -143,7 +138,7 @@ final class Downloader {
   private void onPage(Download download, int index, Page page) {
     download.pages().put(index, page.versions());
     if (download == bulk) {
-      recordBulkProgress();
+      lastBulkProgressNanos = context.nanoTime();
     }
     Offer offer = download.offer();
     if (download.pages().size() == offer.pageCount()) {
@@ -152,12 +147,6 @@ final class Downloader {
     } else if (index + WINDOW < offer.pageCount()) {
       fetch(download, index + WINDOW);
     }
-  }
-
-  private void recordBulkProgress() {
-    bulkProgress++;
-    Duration timeout = bulk.retries().max();
-    bulkStallsAtNanos = context.nanoTime() + TIMEOUTS_UNTIL_STALLED * timeout.toNanos();
   }
 
   private void end(Download download) {

@@ -83,7 +83,7 @@ final class Puller {
   private void pull(String peer) {
     queue.remove(peer);
     awaitingReply.add(peer);
-    long bulkProgressAtPull = downloader.bulkProgress();
+    long pulledAtNanos = context.nanoTime();
     context.call(
         peer,
         new Pull(registers.known()),
@@ -97,7 +97,7 @@ final class Puller {
             queue.add(peer); // pull until a delta arrives, because a download can fail
           }
           if (result instanceof Answered(Offer offer)) {
-            downloader.onOffer(peer, offer, bulkProgressAtPull);
+            downloader.onOffer(peer, offer, pulledAtNanos);
           }
         });
   }

@@ -41,7 +41,7 @@ final class DownloaderTest {
 
     for (int peer = 1; peer <= 24; peer++) {
       Offer offer = new Offer(peer, new VersionVector(), pageCount, pageBytes);
-      downloader.onOffer("n" + peer, offer, downloader.bulkProgress());
+      downloader.onOffer("n" + peer, offer, 0);
     }
 
     assertThat(sources).hasSize(downloads);
