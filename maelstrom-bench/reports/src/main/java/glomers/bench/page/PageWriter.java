@@ -24,6 +24,8 @@ import java.util.zip.DeflaterOutputStream;
  * <p>Node output is untrusted. It is stored as compressed JSON, which the scripts render as text
  * and never as markup. A content security policy allows only the report's own scripts and styles,
  * by hash.
+ *
+ * <p>The report of a failure with at most 30 operations has all sections but the first folded.
  */
 public final class PageWriter {
 

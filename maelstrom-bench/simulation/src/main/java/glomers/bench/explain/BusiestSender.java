@@ -14,7 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/** Shows where the messages of a run come from, if the run has no anomaly but exceeds a limit. */
+/**
+ * Shows where the messages of a run come from, if the run has no anomaly but exceeds a limit.
+ *
+ * <p>It quotes the line that sent the most messages at the start of the run.
+ */
 public final class BusiestSender {
 
   private BusiestSender() {}

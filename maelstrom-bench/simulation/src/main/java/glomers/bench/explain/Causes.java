@@ -34,6 +34,11 @@ import java.util.stream.Stream;
 /**
  * Finds the cause of a failure by experiment. A candidate is a cause only if the same run without
  * it passes (Zeller, "Isolating Cause-Effect Chains from Computer Programs", 2002).
+ *
+ * <p>The candidates are, in this order: a coarse clock, faults, stale reads from services, delays
+ * of messages, the overlap of operations, the early start of the clients, and all other variations
+ * of timing. An experiment in which a request still hangs confirms no cause. With processes, the
+ * plan must fail in most of its replays, and five runs without the candidate must all pass.
  */
 final class Causes {
 

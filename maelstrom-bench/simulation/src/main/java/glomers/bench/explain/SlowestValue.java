@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Follows the broadcast value that took longest to spread, in a run that exceeds a latency limit.
+ *
+ * <p>If a handler was blocked on the way, its line is quoted.
  */
 public final class SlowestValue {
 

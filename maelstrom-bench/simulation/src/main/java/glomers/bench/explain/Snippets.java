@@ -18,7 +18,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Selects the one or two source lines that a failure's report quotes. */
+/**
+ * Selects the one or two source lines that a failure's report quotes.
+ *
+ * <p>It prefers the line of a crash, of a blocked handler, or of an event that the reasons name.
+ * Otherwise it selects the first line at which the record shows the value wrong, such as a write
+ * that stores it twice.
+ */
 final class Snippets {
 
   private static final int MAX_SNIPPETS = 2;

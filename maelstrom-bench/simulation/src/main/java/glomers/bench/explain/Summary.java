@@ -24,7 +24,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** Formats the terminal summary of a run, verdict first. */
+/**
+ * Formats the terminal summary of a run, verdict first.
+ *
+ * <p>The cause and a recorded fact precede the anomalies. An anomaly that only restates the first
+ * one is left out.
+ */
 public final class Summary {
 
   /** The number of lines in which a failure is shown, from its verdict to its last command. */

@@ -16,6 +16,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * The messages between nodes that carried one value from the operation that wrote it. A node
  * <em>holds</em> the value from the first such message that reaches it.
+ *
+ * <p>The value is recognized as a number or a word in a message, so an encoding such as a bit set
+ * cannot be followed.
  */
 final class ValuePath {
 

@@ -22,6 +22,22 @@ import java.util.concurrent.CancellationException;
 /**
  * Replays a failed run to record the origins of its messages. Recording slows the nodes down, so no
  * other run does it. The origins count only if the replay has the same messages at the same times.
+ *
+ * <p>A valid run in which a request hangs is also replayed, except in searches and sweeps. A loop
+ * that only waits for more input does not count as a waiting handler. The record depends on the
+ * program:
+ *
+ * <ul>
+ *   <li>Go sources, Python, JavaScript and TypeScript: the sender's line, the handled message or
+ *       timer, and the waiting handlers, for up to 50,000 messages. The handled message is unknown
+ *       in a worker pool, or without the standard JSON parser. The sender's line is unknown if
+ *       handlers pass their messages to a separate writer.
+ *   <li>Java on {@code maelstrom-core}: the line and the handled message. If a request gets no
+ *       reply, also the exception that one of its futures has caught.
+ *   <li>Any other JVM, traced or as processes: where threads wait, from the JVM's thread dump. The
+ *       dump leaves out virtual threads, and the output says so if the program uses them.
+ *   <li>Traced executables with debug information: where threads wait or were preempted.
+ * </ul>
  */
 public final class OriginReplay implements RunObserver {
 

@@ -23,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * all their messages. But one-way gossip repeats only the sender's latest state, or at most one
  * entry for each node, whereas retries accumulate. A link therefore counts only if it repeats more
  * different requests than there are nodes.
+ *
+ * <p>A type is reported if a node still resends it 5 s into the recovery time, and no node has
+ * answered it in that time. Messages without a {@code msg_id} are ignored.
  */
 final class UnansweredCalls implements Network.Observer {
 

@@ -13,6 +13,11 @@ import java.util.Optional;
 /**
  * Follows the clients' requests beyond their timeouts, because the history does not show whether a
  * reply was late or never came.
+ *
+ * <p>The warning {@code no-reply} shows the first request that never got a reply, unless its node
+ * crashed afterwards. After faults, it requires that the run went on for at least 5 s, a client's
+ * timeout, after the load and all faults had ended. In a failing run, the first reason mentions
+ * such a request.
  */
 final class UnansweredRequests implements Network.Observer {
 

@@ -12,6 +12,41 @@ import java.util.Optional;
 /**
  * What a check does after an attempt at a run. Once an attempt has ended, nothing else decides
  * whether it counts.
+ *
+ * <p>A limit of the simulator or of the machine must not fail a correct program. After each
+ * attempt, the first matching rule applies:
+ *
+ * <ul>
+ *   <li>The simulator cannot run the program, or the run failed after the simulator had refused a
+ *       call. The run is repeated on the next runtime; without one, the program gets no verdict.
+ *       After a refused call, only {@code test --plan} keeps its runtime and its verdict, and adds
+ *       a note.
+ *   <li>The simulation was ended early, because it could no longer meet the limit on messages. The
+ *       run is invalid; see {@link SimulationBudget}.
+ *   <li>The simulation reached its work limit, or its nodes caused a message storm by polling a
+ *       service. The run is repeated with processes. If a simulation had a wrong reply before it
+ *       reached its work limit, the run fails even if the processes pass.
+ *   <li>The simulation took 10 minutes of processor time, or ran out of memory. The verdict is
+ *       unknown.
+ *   <li>Processes were stopped early because a reply looked wrong, but the checkers then accepted
+ *       that reply. The run is repeated to its end.
+ *   <li>Processes were slowed while the bench was running other clusters. The run is repeated
+ *       alone.
+ *   <li>Processes were slowed, and other programs were using the processors, or the program had
+ *       been too expensive to simulate, or the nodes took very long to start or to reply. The
+ *       verdict is unknown.
+ *   <li>Processes exceeded a limit of the course on a busy machine. The verdict is unknown.
+ *   <li>Otherwise, the run keeps its verdict.
+ * </ul>
+ *
+ * <p>A machine is <em>busy</em> if its processors were at least 85 % utilized. Processes were
+ * <em>slowed</em> if their run failed on a busy machine, and had slow or failed requests. Load
+ * cannot explain a crash, or a wrong reply before the final reads.
+ *
+ * <p>A repeated attempt never counts as a pass. If the check passes, the output shows that
+ * attempt's warnings and exceptions, unless a refused call may have caused them. A seed cannot
+ * reproduce a run of processes, so such an attempt is saved, with the note <em>not counted by its
+ * check</em>.
  */
 public sealed interface Ruling {
   /** The run has this summary. */
@@ -34,7 +69,7 @@ public sealed interface Ruling {
   }
 
   /**
-   * Decides a run. This is a pure function, and the manual's page on results has its table.
+   * Decides a run. This is a pure function, and the comment of this interface lists its rules.
    *
    * @param earlier the attempts of this check that were followed by another attempt at their run
    */

@@ -22,6 +22,15 @@ import java.util.TreeMap;
  * Ends a simulation that is not worth finishing. It counts simulated work, so a seed ends at the
  * same event on every machine. A unit of work is one step of a node, in which the node handles a
  * message or its timers, or a share of the bytes that it sends.
+ *
+ * <p>That share is 512 bytes. The limit is 450,000 units for Go and traced programs, 900,000 for
+ * Python, JavaScript and WebAssembly, and 15 million for Java on {@code maelstrom-core}. It grows
+ * in proportion if {@code --time-limit} plus {@code --recovery} exceeds 30 s. {@code --simulate}
+ * and {@code --deep} lift this limit and the limit on processor time, but not the budget for
+ * runaway programs.
+ *
+ * <p>A simulation of 3d or 3e also ends early, as invalid, if it has sent more messages than the
+ * whole run may send, and has used a third of its work limit.
  */
 public final class SimulationBudget implements RunObserver {
   /**

@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 /**
  * Saves and shrinks a failed run, and prints one explanation, from the smallest run that there is.
  *
+ * <p>If the trace is not ready within two seconds, a {@code shrinking:} line shows the first reason
+ * in the meantime.
+ *
  * @param store where to save runs; empty to save nothing
  */
 public record FailureOutput(Terminal terminal, TestedProgram program, Optional<Path> store) {
