@@ -40,6 +40,10 @@ import java.util.Set;
 /**
  * A challenge of the course, and the runs that check a solution.
  *
+ * <p>By default, quick runs use the course's node count, and have a recovery deadline that gives
+ * the nodes extra time to catch up. The protocol's timeouts still apply, so a slow setup or reply
+ * can fail them.
+ *
  * @param id the challenge's number, such as {@code 3c}
  * @param scenarios the course's tests by name. The last is the hardest
  * @param runs how often the command line runs each scenario

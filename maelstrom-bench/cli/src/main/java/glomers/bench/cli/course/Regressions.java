@@ -40,6 +40,15 @@ import java.util.stream.Stream;
  *
  * <p>A replay is a complete run that this check could have generated, with the check's nodes, rules
  * and final phase. No other plan is replayed.
+ *
+ * <p>The check must include the stage that found the failure, such as {@code --deep}, and have the
+ * same options. Only the seed and {@code --rules} may differ, and the load may be higher. A
+ * simulation's plan needs a simulation, and a plan of processes needs processes. The failures of a
+ * search are replayed just before the next search.
+ *
+ * <p>A replay gets back the nodes, the latency and the final reads that shrinking has removed. More
+ * nodes or more latency can hide the bug, so in that case the original run is replayed too. If
+ * {@code --availability} is a fraction, only the original run is replayed.
  */
 final class Regressions {
 
