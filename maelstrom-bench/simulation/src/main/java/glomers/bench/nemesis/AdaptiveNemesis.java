@@ -27,6 +27,20 @@ import java.util.stream.Collectors;
  *
  * <p>Its partitions drop some messages, and delay others until a later fault. Each drop and delay
  * is recorded as a decision about one message, so a plan can replay the run without this nemesis.
+ *
+ * <p>Some options have a different meaning with this nemesis:
+ *
+ * <ul>
+ *   <li>{@code --nemesis partition} blocks any set of links, in one or both directions, or blocks
+ *       only some message types. {@code one-way} means the same.
+ *   <li>{@code --nemesis-interval} sets the time scale of the faults.
+ *   <li>{@code --duplicate P} replays old messages to the target of a fault, each with probability
+ *       P.
+ *   <li>A killed node counts toward {@code --max-down} for the rest of the run, even after it
+ *       restarts, because it may never recover its data.
+ *   <li>{@code --max-stall} and {@code --max-stale} are not allowed, because the network is never
+ *       stable.
+ * </ul>
  */
 public final class AdaptiveNemesis {
 

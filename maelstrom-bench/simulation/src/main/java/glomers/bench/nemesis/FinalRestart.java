@@ -21,6 +21,10 @@ import java.util.random.RandomGenerator;
  *
  * <p>Each delay is recorded as a decision about one message, so a plan can replay the run without
  * this class.
+ *
+ * <p>The restart happens only if {@code --max-down} allows it at that moment. Some messages and
+ * their duplicates are held back, and arrive within a second after the restart. Other faults keep
+ * their random timing.
  */
 final class FinalRestart {
 

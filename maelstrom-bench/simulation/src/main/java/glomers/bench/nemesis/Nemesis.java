@@ -19,7 +19,13 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** Injects planned or randomly generated faults, heals them, and records both events. */
+/**
+ * Injects planned or randomly generated faults, heals them, and records both events.
+ *
+ * <p>With random timing, each faulty or healthy period lasts up to twice {@code
+ * --nemesis-interval}. The first partition starts immediately. Kills and pauses start later, so
+ * that nodes have some state to lose.
+ */
 public final class Nemesis {
 
   private final TestOptions options;

@@ -13,7 +13,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Jepsen's kinds of network partition, and one that this bench adds. */
+/**
+ * Jepsen's kinds of network partition, and one that this bench adds.
+ *
+ * <p>A partition of Jepsen's isolates one node, separates fewer than a third of the nodes, splits
+ * the cluster in half, or forms overlapping groups in which each node still reaches a majority.
+ */
 enum PartitionKind {
   /** Isolates one node. */
   ONE(2),

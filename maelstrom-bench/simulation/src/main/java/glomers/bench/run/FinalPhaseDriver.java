@@ -20,6 +20,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * Runs every worker through the final phase at its own pace, and repeats the phase if the nodes
  * differ.
+ *
+ * <p>If nodes return different counter values or transaction data, a delayed operation may have
+ * taken effect between two reads, which is why the phase is repeated once.
  */
 final class FinalPhaseDriver {
 

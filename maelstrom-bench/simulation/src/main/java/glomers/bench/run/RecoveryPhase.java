@@ -31,6 +31,10 @@ import java.util.regex.Pattern;
  * <p>The earlier attempts at the final reads and the retried operations, called <em>probes</em>,
  * are recovery operations in the history. A wrong read is not repeated if that could hide a bug;
  * see {@link BackgroundTraffic}.
+ *
+ * <p>The reads are not repeated if the nodes send messages only in reaction to requests. If a node
+ * refuses a probe, the client tries the next node, but a node must not stay silent. In {@code
+ * lin-kv}, one node that serves requests is enough.
  */
 final class RecoveryPhase {
 

@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
  * requests, one after the other, before it replies to {@code init}. The time in which messages
  * between servers are in transit therefore does not count, up to a limit. A node that hangs times
  * out whatever it sends meanwhile.
+ *
+ * <p>This applies to the timeouts of {@code init} and {@code topology} in a run with a recovery
+ * deadline. The limit is 200 s.
  */
 final class SetupTimeouts implements Network.Observer {
   /** Allows 10,000 round trips at the latency of a quick run. */

@@ -22,6 +22,8 @@ import tools.jackson.databind.JsonNode;
  * Checks that logs catch up: polls return the messages that were sent, and a client that is
  * assigned a key starts at the offset that other clients committed.
  *
+ * <p>The requirement applies only while a majority is connected and has not lost its data.
+ *
  * @param freshness determines which operations a poll or an assign must reflect
  */
 public record StaleLogChecker(Freshness freshness) implements Checker {
