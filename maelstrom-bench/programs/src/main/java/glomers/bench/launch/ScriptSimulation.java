@@ -18,6 +18,15 @@ import java.util.Locale;
  * host's files and signals none of its processes. A prelude is preferred, because it is faster and
  * gives the same run for a seed on every system.
  *
+ * <p>A script is traced if the prelude does not support its interpreter's version or options, such
+ * as {@code python3 -I}, or if the node needs a child process to start. The prelude leaves npm,
+ * npx, Yarn, pnpm, Corepack, tsx, Poetry, Pipenv, PDM and Hatch alone, and simulates the program
+ * that they start.
+ *
+ * <p>A start script is traced if it changes files before it starts the interpreter, or if the
+ * kernel is older than Linux 6.12 or lacks Landlock. To replay a plan of the prelude in that case,
+ * the user passes the Python or JavaScript file itself to {@code --bin}.
+ *
  * @param bin the script as the user named it
  */
 record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOptions node) {

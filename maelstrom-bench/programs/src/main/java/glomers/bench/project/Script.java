@@ -25,6 +25,25 @@ import tools.jackson.core.JacksonException;
 /**
  * Decides which interpreter starts a script: the one in its {@code #!} line, or else the one that
  * its project uses. The project's own installation is preferred to the {@code PATH}.
+ *
+ * <p>Without a {@code #!} line, the first matching rule applies:
+ *
+ * <ul>
+ *   <li>A {@code .py} file runs on {@code python3}, with {@code -m} if it imports from its own
+ *       package. The directory of an imported module further up in the repository is added to
+ *       {@code PYTHONPATH}.
+ *   <li>JavaScript or TypeScript runs on Deno if it has a {@code deno.json}, or uses Deno's API or
+ *       imports.
+ *   <li>It runs on Bun if it uses Bun's API, or has Bun's lock file while Bun is installed.
+ *   <li>A {@code .js}, {@code .mjs} or {@code .cjs} file runs on {@code node}.
+ *   <li>A {@code .ts}, {@code .mts} or {@code .cts} file runs on {@code node} with tsx if tsx is
+ *       installed, or with ts-node if ts-node is installed and named in {@code package.json}. The
+ *       loader ts-node does not check types. With either loader, an ES module is traced.
+ *   <li>Any other TypeScript file runs on {@code node} with the project's {@code typescript}
+ *       package and {@code tsconfig.json}. Without that package, or with top-level {@code await} or
+ *       {@code import.meta}, it needs Node.js 22.18 or later.
+ *   <li>A {@code .rb} file runs on {@code ruby}.
+ * </ul>
  */
 final class Script {
 

@@ -24,6 +24,31 @@ import java.util.regex.Pattern;
 /**
  * A Python, JavaScript or TypeScript program, simulated on the same interpreter that runs it as a
  * process. Thread-safe.
+ *
+ * <p>A simulated node differs from a process in these ways:
+ *
+ * <ul>
+ *   <li>The operations of the thread pool of Node.js (file I/O, hashing, compression) take no
+ *       virtual time, except for {@code fsync} with {@code --keep-files}. They finish before any
+ *       input arrives.
+ *   <li>Threads may switch just before {@code with lock:}, which CPython 3.11 does only while
+ *       another thread holds that lock.
+ *   <li>Python's {@code id()} can return the same value on several nodes.
+ *   <li>File timestamps use real time rather than virtual time. So do {@code os.uptime} and {@code
+ *       Intl.DateTimeFormat} in Node.js.
+ *   <li>C code that opens a file directly bypasses the private copies, and only Landlock keeps it
+ *       from changing the host's files.
+ *   <li>Python's {@code sqlite3.Connection} constructor cannot open one of the host's files for
+ *       writing, but {@code sqlite3.connect} can.
+ *   <li>If a Python node changes a file through a symbolic link to one of the host's directories,
+ *       the change is visible only through that same path.
+ *   <li>If a node deletes one of the host's files, the file reappears after the node is killed,
+ *       even with {@code --keep-files}.
+ *   <li>After a node has written to one of the host's directories, {@code fs.opendir} and {@code
+ *       fs.cp} see only that node's files there.
+ *   <li>If a node patches a built-in Node.js module such as {@code fs}, nodes that start later may
+ *       see the patch.
+ * </ul>
  */
 public final class LockstepProgram implements ProgramSource {
 

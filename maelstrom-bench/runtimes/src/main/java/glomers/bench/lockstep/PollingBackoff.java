@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * and sleeps for at most two milliseconds. Each sleep is extended to the time for which the loop
  * has been idle, up to a limit. Input ends the sleep early. Loops that do not read the clock are
  * left alone, because they may measure time by counting iterations.
+ *
+ * <p>The limit is 20 ms, and only a single-threaded Python node is affected.
  */
 final class PollingBackoff {
 
