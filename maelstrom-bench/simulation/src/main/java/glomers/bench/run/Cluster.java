@@ -30,6 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The nodes under test and their setup: {@code init}, followed by the workload's setup requests.
+ *
+ * <p>Simulated nodes start 2 µs apart, so that they read different times.
  */
 final class Cluster {
 
