@@ -43,9 +43,6 @@ import java.util.stream.Stream;
 /**
  * One run of a test on one event loop, from starting the nodes to stopping them. It is independent
  * of the loop's clock and of how the nodes are implemented.
- *
- * <p>If a run has no final reads, clients send up to ten extra requests to each node that has
- * served none since its restart.
  */
 public final class ActiveRun {
 

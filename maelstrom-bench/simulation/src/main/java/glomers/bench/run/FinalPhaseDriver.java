@@ -23,6 +23,9 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>If nodes return different counter values or transaction data, a delayed operation may have
  * taken effect between two reads, which is why the phase is repeated once.
+ *
+ * <p>If a run has no final reads, clients send up to ten extra requests to each node that has
+ * served none since its restart.
  */
 final class FinalPhaseDriver {
 
