@@ -10,6 +10,9 @@ import java.util.List;
  * Makes the kernel enforce that a node writes only to its own folder and signals only its own
  * processes, as a second line of defense against bugs in the bench's emulation and gaps in its
  * preludes; see landlock(7).
+ *
+ * <p>Landlock does not cover the permissions, owners and timestamps of files, or the limits and
+ * priorities of processes. Unless the node is traced, it does not cover {@code /dev/shm} either.
  */
 final class Landlock {
 

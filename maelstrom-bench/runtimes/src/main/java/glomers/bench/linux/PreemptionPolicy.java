@@ -3,6 +3,9 @@ package glomers.bench.linux;
 /**
  * Determines in which runs the bench preempts threads. Preemptions that a plan specifies apply
  * under every policy.
+ *
+ * <p>By default, every fourth seed preempts, except in a check of 3d or 3e with {@code --seed} or
+ * {@code --runs}.
  */
 public enum PreemptionPolicy {
   NEVER,

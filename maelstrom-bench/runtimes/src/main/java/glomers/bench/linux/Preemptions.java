@@ -24,6 +24,16 @@ import java.util.random.RandomGenerator;
  * <p>A point fires the first time it is reached, and then at growing intervals. A line is retired
  * after a few pauses. A point therefore adds little latency and cost to a long run, even inside a
  * hot loop.
+ *
+ * <p>The points depend on the build:
+ *
+ * <ul>
+ *   <li>Go 1.18 or later, even if the binary is stripped: the source lines of the main module, and
+ *       inside map writes.
+ *   <li>Rust, C or C++ with debug information: the source lines of the program's own files.
+ *   <li>Any other build, such as {@code cargo build --release} or {@code cc -ffile-prefix-map}, and
+ *       any program with over 30,000 points: the first 24 system calls after a message arrives.
+ * </ul>
  */
 final class Preemptions {
 

@@ -25,7 +25,30 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A Linux executable or script whose nodes are simulated by tracing them. Thread-safe. */
+/**
+ * A Linux executable or script whose nodes are simulated by tracing them. Thread-safe.
+ *
+ * <p>A traced node differs from an ordinary process in these ways:
+ *
+ * <ul>
+ *   <li>Computation takes almost no virtual time, and a sleep longer than 10 µs lasts at least 0.5
+ *       ms. Clocks, {@code timerfd}, {@code timer_create}, {@code alarm} and {@code setitimer} use
+ *       virtual time.
+ *   <li>A polling thread is paused for up to 2 ms at a time.
+ *   <li>Most of {@code /proc}, {@code /sys} and {@code /dev} is hidden.
+ *   <li>System calls that are newer than Linux 5.0 and unknown to the bench fail with {@code
+ *       ENOSYS}, as on an older kernel.
+ *   <li>The node does not inherit terminal and login variables, such as {@code PWD}, {@code TERM}
+ *       and {@code SSH_*}, so they do not affect a seed.
+ * </ul>
+ *
+ * <p>On arm64, a program that reads the counter register {@code cntvct_el0} is reproducible only
+ * from Linux 6.12 on. Go does not read that register.
+ *
+ * <p>Tracing requires {@code ptrace}, {@code seccomp}, {@code memfd_create} and {@code /proc}.
+ * Docker denies two optional system calls. Without {@code pidfd_getfd}, the simulation is slower.
+ * Without {@code personality}, memory addresses stay randomized.
+ */
 public final class TracedProgram implements ProgramSource {
 
   /** Advice to show on systems where tracing does not work. */

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  *
  * <p>The overlay depends on the files that the toolchain compiles, not on its version. A hook that
  * matches only a file outside the build therefore counts as missing.
+ *
+ * <p>The build also uses Go's {@code faketime} tag. If an optional hook no longer matches, only its
+ * feature is lost, such as preemption at map writes.
  */
 public final class GoOverlay {
 

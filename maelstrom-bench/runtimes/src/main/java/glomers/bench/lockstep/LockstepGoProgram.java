@@ -25,7 +25,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A Go program that has been built with the {@link GoOverlay}. Thread-safe. */
+/**
+ * A Go program that has been built with the {@link GoOverlay}. Thread-safe.
+ *
+ * <p>A node differs from an ordinary process in these ways:
+ *
+ * <ul>
+ *   <li>Each clock reading takes 1 µs, and a sleep above zero lasts at least 0.5 ms. A busy loop is
+ *       paused for 2 ms at a time.
+ *   <li>The data of {@code /dev/urandom} derives from the seed. The order of a map whose keys are
+ *       pointers does not: it depends on the memory layout, which an unrelated edit, the node's
+ *       files or its environment can change.
+ *   <li>The working directory, {@code /tmp/maelstrom-node}, starts empty. The node changes only
+ *       private copies of files. Once it has changed a directory, a listing shows only its own
+ *       files. The bench does not see a write or a sync through {@code golang.org/x/sys/unix}.
+ *   <li>All nodes see the same two simulated network interfaces.
+ *   <li>The node can call {@code signal.Notify}, but it never receives a signal.
+ * </ul>
+ */
 public final class LockstepGoProgram implements ProgramSource {
 
   /**

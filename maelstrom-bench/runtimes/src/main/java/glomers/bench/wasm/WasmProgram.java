@@ -16,6 +16,11 @@ import java.util.stream.Stream;
 /**
  * A node program compiled to WebAssembly with WASI preview 1, loaded for simulation. Its node
  * instances share only the compiled code. Thread-safe.
+ *
+ * <p>Computation takes no virtual time, and each clock read advances the clock by at least one
+ * microsecond. A Go node uses about 17 MB at startup. It can import {@code os/signal}, but never
+ * receives a signal. WASI has no process IDs, so Go's {@code os.Getpid()} returns the same value on
+ * every node.
  */
 public final class WasmProgram implements ProgramSource {
 

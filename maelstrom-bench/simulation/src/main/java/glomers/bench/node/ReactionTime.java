@@ -12,6 +12,9 @@ import java.util.random.RandomGenerator;
  * process that is already running reacts within a fraction of a millisecond. Without this jitter, a
  * race between a message and a periodic timer would always have the same winner.
  *
+ * <p>A busy node reacts within 0.2 ms. A node that has been idle for 2 ms usually reacts within 0.7
+ * ms times the number of nodes. In addition, the network spends up to 0.1 ms on each message.
+ *
  * @param nodes the number of nodes that share the machine; 0 for instant reactions
  */
 record ReactionTime(int nodes) {

@@ -39,6 +39,10 @@ import java.util.function.ToLongFunction;
  * Such {@link Resends} are charged to a third account.
  *
  * <p>A program may also have a {@link WorkLimit}, which neither time nor operations raise.
+ *
+ * <p>The budget starts at 5,000 messages, and grows by at least 400 with each request of the main
+ * load. Messages have grown exponentially if they exceed 8 KB and 16 times the size of all
+ * requests.
  */
 final class WorkBudget implements Network.Observer {
 

@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * smallest that fails.
  *
  * <p>Processes are not deterministic, so each plan runs several times.
+ *
+ * <p>A plan runs up to five times. Shrinking may take 60 s by default, or 300 s in the {@code
+ * shrink} command, and the experiments that find the cause may take another half of that time.
  */
 final class ProcessAttempts extends Attempts {
 

@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 /**
  * Runs a program that has passed once more with its toolchain's race detector. A race is only a
  * warning, because Maelstrom passes such programs, so this run has no verdict.
+ *
+ * <p>The detector also runs if the check uses processes or tracing, but then recognizes a setup
+ * race only in the {@code init} handler of Maelstrom's library.
  */
 final class RaceCheck {
 
