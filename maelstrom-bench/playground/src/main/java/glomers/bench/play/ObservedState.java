@@ -33,6 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
  * separate run, in which no in-flight message is delivered. This approach needs no support from the
  * program.
  *
+ * <p>Entries that a node has received are visible only in this repository's solutions, and in Java
+ * nodes that implement {@code LogView}.
+ *
  * @param reads the result of a client's read at each node that replies promptly
  * @param fields the small fields of Java nodes
  * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not

@@ -15,6 +15,9 @@ import java.util.Optional;
 /**
  * Translates a plan, or the choices of another game, into choices of this game. Messages are
  * matched by their content, because their decision names may differ.
+ *
+ * <p>A move is applied to a message with the same value or type between the same two nodes, if
+ * there is one. A replay on another solution stops at the first failure, or after 60 moves.
  */
 final class Walk {
 

@@ -10,7 +10,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Compiles a module with Maven or Gradle, and asks that tool for the module's class path. */
+/**
+ * Compiles a module with Maven or Gradle, and asks that tool for the module's class path.
+ *
+ * <p>The tool runs on the user's default JDK, or on the bench's JDK if the build file names a newer
+ * Java than the user's. Gradle's {@code applicationDefaultJvmArgs} are passed on.
+ */
 enum JvmBuildTool {
   MAVEN("Maven") {
     @Override

@@ -17,9 +17,26 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes a message as Maelstrom does, which parses each message and writes it again. The manual's
- * page on Maelstrom lists the effects. An ordinary message changes only in its layout, so it is
- * copied without building a tree.
+ * Changes a message as Maelstrom does, which parses each message and writes it again. An ordinary
+ * message changes only in its layout, so it is copied without building a tree.
+ *
+ * <p>These are the effects:
+ *
+ * <ul>
+ *   <li>A field that appears twice, at any depth, arrives once, with its last value.
+ *   <li>Spaces between tokens are removed, and the order becomes {@code id}, {@code src}, {@code
+ *       dest}, {@code body}.
+ *   <li>A decimal becomes the nearest 64-bit float: {@code 1e2}, {@code 1.50} and {@code
+ *       0.12345678901234567890} arrive as {@code 100.0}, {@code 1.5} and {@code
+ *       0.12345678901234568}.
+ *   <li>{@code -0} arrives as {@code 0}, and {@code 1e400} as {@code "Infinity"}.
+ *   <li>An unnecessary escape, such as that of a slash or a less-than sign, becomes its character.
+ *   <li>A byte that is not UTF-8 becomes the replacement character, U+FFFD.
+ * </ul>
+ *
+ * <p>Maelstrom also reorders the fields of an object that has more than eight, and replaces an
+ * unpaired surrogate with {@code ?}. The bench does neither. Decimals change in the same way in the
+ * simulator for Java, and in the requests of a {@code ScriptedCluster}.
  */
 public final class RoundTrip {
 

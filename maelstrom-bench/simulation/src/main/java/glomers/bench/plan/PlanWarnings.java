@@ -16,7 +16,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the fields of a plan file that are probably mistyped, although the plan is accepted. */
+/**
+ * Finds the fields of a plan file that are probably mistyped, although the plan is accepted.
+ *
+ * <p>Examples are an unknown operation, and an input of the wrong shape. The run stops if its
+ * client cannot perform that operation.
+ */
 final class PlanWarnings {
   private PlanWarnings() {}
 

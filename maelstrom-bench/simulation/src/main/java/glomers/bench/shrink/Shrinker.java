@@ -35,6 +35,21 @@ import java.util.function.Function;
  * and searching very short runs with new seeds. Delta debugging removes the rest (Zeller and
  * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), and a last step makes the
  * result easier to read. With processes, the steps work in rounds; see {@link ProcessAttempts}.
+ *
+ * <p>These rules also apply:
+ *
+ * <ul>
+ *   <li>A simulated result is called <em>smallest</em> only if no single element could be removed.
+ *       Its values are renumbered only if it still fails that way.
+ *   <li>The final phase is removed only if the failure does not need it. A plan without it never
+ *       fails because the nodes have not converged, so no value counts as {@code lost}.
+ *   <li>A shrunk plan does not fail with {@code never-ok} under faults or in {@code lin-kv}, unless
+ *       a recovery probe never succeeds. Without a recovery deadline, such a failure is therefore
+ *       not shrunk: a correct node may also refuse the few requests of a tiny run.
+ *   <li>A failure before the clients start is not shrunk.
+ *   <li>All simulated failures share one time limit, and the experiments that find the cause may
+ *       take another quarter of that time.
+ * </ul>
  */
 public final class Shrinker {
 

@@ -22,6 +22,9 @@ import java.util.List;
 /**
  * The configuration of a broad run while it is being sampled. This class chooses the scenario, the
  * node's options and the cluster size. {@link BroadLoad} and {@link BroadFaults} add the rest.
+ *
+ * <p>Unless the user passes {@code --value-bytes}, only a program that declares guarantees or
+ * options gets long strings as values.
  */
 final class BroadSample {
 

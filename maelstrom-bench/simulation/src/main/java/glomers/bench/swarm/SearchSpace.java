@@ -32,6 +32,11 @@ import java.util.stream.Stream;
  * does not change the values sampled for other options, but it may disable options that conflict
  * with it.
  *
+ * <p>If the user passes {@code --recovery}, or the program declares its guarantees, replicas must
+ * converge within the recovery time. Otherwise, and in {@code echo}, {@code unique-ids} and {@code
+ * lin-kv}, the default recovery deadline is 60 s longer, plus twice the run's length for
+ * exponential backoff, plus 5 s per node for slow gossip.
+ *
  * @param given the workload, and the other options that the user has fixed
  * @param givenArguments fixed options of the node, each followed by its value
  */

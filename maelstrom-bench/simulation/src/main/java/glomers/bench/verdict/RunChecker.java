@@ -60,6 +60,10 @@ import java.util.function.Predicate;
 /**
  * Computes the verdict of a run from its record. Every command, the site and JUnit tests use this
  * function, whether the run has just ended or was read from its files.
+ *
+ * <p>A reply to a client that has timed out is a risk on Maelstrom. Its warning is omitted with
+ * {@code --retry} or {@code --patience}. Pauses and clock faults delay the timers of any program,
+ * so a run with either keeps its plain headline.
  */
 public final class RunChecker {
 

@@ -37,7 +37,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads a run from Maelstrom's store. */
+/**
+ * Reads a run from Maelstrom's store.
+ *
+ * <p>Maelstrom records less than the bench, and no conclusion is drawn from what is missing:
+ *
+ * <ul>
+ *   <li>The offsets that a Kafka client requested or was assigned. The rules that need them are not
+ *       applied.
+ *   <li>Dropped messages. An undelivered message counts as dropped only if it was sent between
+ *       nodes, before the last partition healed.
+ *   <li>The times of log lines. The report shows the logs, but not in its timeline, and exceptions
+ *       are not counted.
+ *   <li>The sizes of messages. There is no metric of bytes.
+ * </ul>
+ */
 final class MaelstromRun {
 
   private static final int MAX_OF_A_TYPE = 8;

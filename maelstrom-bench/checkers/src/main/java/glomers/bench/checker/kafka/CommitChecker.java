@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
  * run without faults. A client may commit a lower offset than an earlier one, and a node may keep
  * either, so the listed offset must only reach the lowest commit that could be the latest.
  *
+ * <p>With several nodes, a commit has at least 10 s and 20 requests per node to spread.
+ *
  * @param delayNanos how long a commit may take to become visible at every node
  */
 public record CommitChecker(long delayNanos) implements Checker {

@@ -29,6 +29,9 @@ import java.util.Map;
  *
  * <p>The cost is one pass over the history plus a few steps per polled message. Stateless and
  * thread-safe.
+ *
+ * <p>Jepsen's checker crashes on a history with a {@code phantom}, so the verdict by Maelstrom's
+ * rules is unknown, unless the history also breaks one of them.
  */
 public final class KafkaChecker implements Checker {
 

@@ -37,6 +37,31 @@ import java.util.stream.Stream;
  * transaction read from it. The models apply to final reads as to any other transaction.
  *
  * <p>Immutable and thread-safe.
+ *
+ * <p>For lists, every model that is decided or searched for registers is decided, and so are {@code
+ * consistent-view} and {@code cursor-stability}. The snapshot isolation models and {@code
+ * consistent-view} have one exception. If no read observed some appends, their order is unknown,
+ * and the checker tries the order in which their transactions completed. The result may be unknown
+ * if the model would hold only for a different order.
+ *
+ * <p>For registers, the models whose names start with {@code strong-}, and {@code
+ * session-serializable}, are decided or searched only if they are required. Otherwise their result
+ * is inferred from other models and from Elle's anomalies. {@code strong-serializable} is an alias
+ * of {@code strict-serializable}, to which this restriction does not apply.
+ *
+ * <p>The checker differs from Elle in these ways:
+ *
+ * <ul>
+ *   <li>It decides some weak models that Elle only infers, which is possible because every value
+ *       written to a key is unique (Biswas and Enea, OOPSLA 2019).
+ *   <li>For registers, it checks {@code internal} under all models. Elle checks it only for {@code
+ *       read-atomic}, {@code serializable} and stronger models.
+ *   <li>It reports a read of a value that no transaction wrote. Elle misses it in a register, and
+ *       crashes on it in a list.
+ *   <li>If a transaction reads null from a key and then reads a value from it, that is an anomaly
+ *       under {@code read-atomic}, but only by the stricter rules. Maelstrom's version of Elle
+ *       (0.2.2) treats null as an unknown value.
+ * </ul>
  */
 public final class TxnChecker implements Checker {
   /** The maximum length of an anomaly's {@linkplain Anomaly#reason reason}. */

@@ -15,7 +15,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code swarm}: samples a configuration for each seed, and searches for a failing seed. */
+/**
+ * {@code swarm}: samples a configuration for each seed, and searches for a failing seed.
+ *
+ * <p>If a failure needs conditions harsher than Maelstrom's that the user did not request, a timed
+ * search continues for up to 10 s without such conditions.
+ */
 @Command(name = "swarm")
 public final class SwarmCommand extends Subcommand {
 

@@ -48,7 +48,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code check}: checks a history from any source. */
+/**
+ * {@code check}: checks a history from any source.
+ *
+ * <p>The history is interpreted as follows:
+ *
+ * <ul>
+ *   <li>An export from a tool such as pandas may have {@code 1.0} for {@code 1}, and null for a
+ *       missing field. However, if requests have {@code 1} and only replies have {@code 1.0}, the
+ *       values differ, as on Maelstrom.
+ *   <li>A process that continues after an operation with an unknown outcome is treated as a new
+ *       process.
+ *   <li>Values can be nested up to 500 levels deep, and strings can have up to 100 million
+ *       characters.
+ *   <li>In {@code lin-kv}, a history without keys is treated as a single register, which may have
+ *       an initial value.
+ * </ul>
+ */
 @Command(name = "check")
 public final class CheckCommand extends Subcommand {
 

@@ -23,7 +23,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code limits}: checks a finished run of this bench or Maelstrom against performance limits. */
+/**
+ * {@code limits}: checks a finished run of this bench or Maelstrom against performance limits.
+ *
+ * <p>If a latency limit is missed while client requests were slow too, the command says that the
+ * machine may have been overloaded.
+ */
 @Command(name = "limits")
 public final class LimitsCommand extends Subcommand {
 

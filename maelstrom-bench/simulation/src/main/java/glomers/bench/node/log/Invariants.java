@@ -7,6 +7,9 @@ import java.util.Map;
 /**
  * Compares the facts that the nodes of a run report on STDERR as {@code @invariant KEY = VALUE}.
  * All reports for one key must have the same value. Thread-safe.
+ *
+ * <p>The check applies to every run, simulated or not. It ignores what common loggers add around a
+ * report, such as a timestamp or JSON fields, and remembers the latest 200,000 keys.
  */
 public final class Invariants {
 

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /**
  * Keeps one node's STDERR with timestamps, for reports. It keeps as many of the first lines as its
  * memory budget allows, as well as the most recent lines. Thread-safe.
+ *
+ * <p>A line is truncated after 500 characters. A line has the time at which the bench read it. With
+ * processes, it can therefore appear slightly out of order with the node's messages.
  */
 public final class LogRecorder {
 
