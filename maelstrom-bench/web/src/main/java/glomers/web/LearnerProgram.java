@@ -36,6 +36,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The learner's program in one test of the course. This class runs the live cluster, and checks and
  * shrinks runs as the command line does.
+ *
+ * <p>A malformed reply, or a line of STDOUT that is not a message, is described in the same words
+ * as on the command line. A run whose nodes keep sending is stopped after a fixed amount of
+ * simulated work, and the page marks the line that keeps sending.
  */
 final class LearnerProgram {
 

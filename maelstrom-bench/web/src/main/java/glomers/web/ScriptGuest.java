@@ -22,6 +22,13 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * One incarnation of the learner's program, which runs in the Node.js emulation of {@code life.js}.
+ *
+ * <p>Stack traces and the source text of functions differ from those of Node.js. Reaction times
+ * differ slightly from those of {@code --simulate}, which can change a seed's verdict.
+ *
+ * <p>A program exposes its Raft state by defining {@code globalThis.raftState}. That function
+ * returns {@code role}, {@code term}, {@code commitIndex}, {@code timeoutMillis}, {@code
+ * remainingMillis}, and a {@code log} of objects with a {@code term} and a {@code command}.
  */
 final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
 

@@ -7,6 +7,10 @@ import java.util.random.RandomGenerator;
 /**
  * The error of a node's clocks during a clock fault.
  *
+ * <p>An offset is between 10 ms and one hour. With drift, both clocks and the timers run at 0.02 to
+ * 8 times the true speed. Real clocks drift far less, but a large drift exposes the same bugs in a
+ * short run. When the fault ends, the wall clock jumps to the correct time.
+ *
  * @param offsetMillis how far the wall clock is set ahead of true time; negative if it is set back
  * @param rate how fast the wall clock and the monotonic clock run; 1 is correct
  */

@@ -21,6 +21,8 @@ import java.util.random.RandomGenerator;
  * A simulated node's disk, which holds its journal file. A record is durable once it is synced. A
  * kill keeps a prefix of the unsynced records, and possibly fragments of the next ones. The
  * surviving data is readable, but the next kill may lose it unless it is synced first.
+ *
+ * <p>A sync takes about 5 ms on average, and occasionally up to 1 s.
  */
 public final class SimulatedDisk implements Disk {
 

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * <p>The capacity is counted in slots, and an idle native process takes one. Clusters start one
  * after another, because starting is the most expensive part of a short run. The time that a start
  * takes shows how heavy the program's processes are.
+ *
+ * <p>A test with limits, as in 3d and 3e, runs alone.
  */
 public final class ClusterPool {
 

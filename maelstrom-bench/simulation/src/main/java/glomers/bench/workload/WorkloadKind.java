@@ -4,7 +4,25 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.text.PlainText;
 import java.util.stream.Stream;
 
-/** The built-in workloads, with the properties that other parts of the bench depend on. */
+/**
+ * The built-in workloads, with the properties that other parts of the bench depend on.
+ *
+ * <p>With {@code --generator strict}, the workloads change as follows:
+ *
+ * <ul>
+ *   <li>{@code lin-kv}: each key is written once, and then changes only by compare-and-set to a
+ *       unique value. The written keys are read at the end. This reveals lost or diverging updates.
+ *   <li>{@code broadcast}, {@code g-set} and {@code kafka}: values are unique, scattered numbers.
+ *       This reveals a node that confuses a value with a list index or an offset.
+ *   <li>{@code kafka}: a client is assigned all keys in use before it polls. This reveals a poll
+ *       that skips a message in a short run.
+ *   <li>Counters: the magnitude of each delta is between 1 and 1,000. This reveals a lost addition
+ *       that a duplicated addition would otherwise hide.
+ *   <li>Transactions: values are unique across keys, and most transactions read a register before
+ *       they write it. This reveals values under the wrong key, and anomalies that depend on the
+ *       order of versions.
+ * </ul>
+ */
 public enum WorkloadKind {
   ECHO,
   UNIQUE_IDS,

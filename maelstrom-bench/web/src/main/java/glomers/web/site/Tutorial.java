@@ -26,6 +26,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Converts the tutorial's Markdown files to the data of its page. Each folder is a chapter, and
  * each of its files except {@code chapter.md} is a screen. Both are ordered by their names.
+ *
+ * <p>On the page, a screen that builds on the previous screen continues the learner's program, if
+ * the learner has reached the previous goal and the screen's additions fit that code. Otherwise it
+ * starts from our code. The File menu offers both our code and the learner's last program from an
+ * earlier screen of the chapter. Changes to the helpers {@code send}, {@code reply} and {@code rpc}
+ * carry over to the later screens on which the learner has yet to write code.
  */
 final class Tutorial {
 
