@@ -16,8 +16,6 @@ import java.util.concurrent.TimeUnit;
  * its calls. A hang is measured in the thread's processor time plus its sleeping time, so a busy
  * machine cannot make a healthy node appear to hang. Each thread that runs nodes has its own
  * watchdog.
- *
- * <p>The limit is five seconds, but a node is sometimes stopped sooner after an earlier hang.
  */
 public final class Watchdog {
 

@@ -32,9 +32,9 @@ import java.util.Optional;
  *       that reply. The run is repeated to its end.
  *   <li>Processes were slowed while the bench was running other clusters. The run is repeated
  *       alone.
- *   <li>Processes were slowed, and other programs were using the processors, or the program had
- *       been too expensive to simulate, or the nodes took very long to start or to reply. The
- *       verdict is unknown.
+ *   <li>Processes were slowed. The verdict is unknown if other programs were using the processors,
+ *       if the program had been too expensive to simulate, or if the nodes took very long to start
+ *       or to reply.
  *   <li>Processes exceeded a limit of the course on a busy machine. The verdict is unknown.
  *   <li>Otherwise, the run keeps its verdict.
  * </ul>
