@@ -87,7 +87,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The challenges' tests use this module's test cluster. -->
+      <!-- The challenges' tests use this module's test fixtures, such as ForwardingContext. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
