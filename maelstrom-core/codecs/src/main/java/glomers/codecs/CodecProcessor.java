@@ -15,10 +15,15 @@ import javax.lang.model.util.ElementFilter;
 /**
  * An annotation processor that generates a JSON codec for each message record. This moves to
  * compile time the reflection that Jackson Databind would otherwise do at every process start.
+ * Reflection is slow in a cold JVM, and Maelstrom starts up to 25 nodes that must all answer {@code
+ * init} within 10 s.
  *
  * <p>The record and its Jackson annotations remain the only definition of the format, and a
- * generated codec interprets them as Databind does. A record that uses an unsupported type or
- * annotation gets no codec, and {@code glomers.core.runtime.wire.MessageCodec} uses Databind for it.
+ * generated codec interprets them as Databind does. The supported components are integers, strings,
+ * booleans, {@code JsonNode}s, enums, optionals, lists, maps with string keys, and other supported
+ * records. A record with any other type or an unsupported annotation gets no codec, and the
+ * compiler prints a note that gives the reason. Such a record still works, but the runtime uses
+ * Databind for it, which is slower.
  */
 @SupportedAnnotationTypes("com.fasterxml.jackson.annotation.JsonTypeName")
 public final class CodecProcessor extends AbstractProcessor {

@@ -13,6 +13,10 @@ import tools.jackson.databind.JsonNode;
  * <p>A node reads lines of at most {@link #MAX_LINE_BYTES}, and the runtime rejects requests larger
  * than {@link #MAX_REQUEST_BYTES}. Any accepted request therefore fits in a message to a peer,
  * together with up to {@link #MAX_MESSAGE_BYTES} of other data. Nodes do not need to check this.
+ *
+ * <p>A node that batches values should keep each message below about {@link #MAX_MESSAGE_BYTES},
+ * with the help of {@link #fitting}. {@link glomers.core.node.Options#maxMessageBytes} makes that
+ * size an option.
  */
 public final class WireSize {
 

@@ -54,6 +54,9 @@ public interface Context {
    * receiver with a {@link ReplyCache} applies the request only once. Duplicate replies are
    * ignored, and so are replies to the calls of an earlier incarnation.
    *
+   * <p>Each attempt serializes the request again, so a request that may be retried must not hold a
+   * stream.
+   *
    * @param replyType the type of a successful reply
    * @param onResult called exactly once with the result. If the policy gives up, the result is
    *     {@link CallResult.Failed} with {@link glomers.core.message.ErrorCode#TIMEOUT}, and the
@@ -77,7 +80,9 @@ public interface Context {
    * started with {@code --data FOLDER}, and stores nothing otherwise. Call this method once, while
    * constructing the node.
    *
-   * @param type the record type, which must have a {@code @JsonTypeName}
+   * @param type a record with a {@code @JsonTypeName}, or a sealed interface whose records each
+   *     have one. A program can replace a single record with a sealed interface that the record
+   *     implements, and still open its old journals
    * @param stored receives each stored record, in the order in which they were written
    */
   default <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored) {

@@ -12,6 +12,9 @@ import java.util.function.Supplier;
  * appended before it are durable, so the rule is: append first, then send. A crash may lose the
  * last few records, but no other node or client has seen their effects.
  *
+ * <p>The node blocks only if more than 1 MiB of records and messages is waiting to be written to
+ * the disk or to STDOUT. Without {@code --data}, the journal stores nothing and adds no overhead.
+ *
  * @param <R> the record type, which is encoded like a message
  */
 public interface Journal<R extends PeerMessage> {
@@ -30,8 +33,9 @@ public interface Journal<R extends PeerMessage> {
 
   /**
    * Replaces all records with a snapshot if the journal has grown by at least 1 MiB and by twice
-   * the size of the last snapshot. Calling this after every append bounds the journal's size at a
-   * constant amortized cost per record.
+   * the size of the last snapshot. After a restart, any journal of 1 MiB or more is replaced. The
+   * replacement is atomic, as in {@link #replace}. Calling this after every append bounds the
+   * journal's size at a constant amortized cost per record.
    *
    * @param snapshot supplies records that rebuild the node's current state. They are written one at
    *     a time, so a large state can be produced lazily

@@ -24,7 +24,11 @@ import tools.jackson.databind.node.StringNode;
  * <p>Reads are retried until they succeed or time out. Updates are sent only <em>once</em>: the
  * services do not deduplicate requests, so a retry could apply an update again and overwrite
  * another client's change. If no reply arrives, the outcome is {@link Outcome.Unknown}: the update
- * may have taken effect, or may take effect later. Read the key if you need to find out.
+ * may have taken effect, or may take effect later.
+ *
+ * <p>To find out whether an update was applied, make every written value unique, and read the key
+ * afterwards. Finding your value proves that the update was applied. Finding another value proves
+ * nothing, because the update may have been overwritten, or may still be on its way.
  *
  * <p>This class is not thread-safe; use it only from the node's thread.
  *

@@ -19,10 +19,30 @@ import java.util.function.Function;
  * write gets error 11 if it would grow the state beyond {@code --max-memory-mib}, or while the
  * {@link Context#backlogBytes backlog} exceeds two thirds of that limit.
  *
- * <p>The sides of a partition can together accept more than the limit. The heap has room for twice
- * the limit, so each independent writer may fill only an equal share of that amount.
+ * <p>A full node still serves reads. It refuses only new writes, including those that a peer
+ * forwards for a client.
  *
- * <p>Error 11 promises that a request had no effect, so a known retry is never refused.
+ * <p>The sides of a partition can together accept more than the limit. If five isolated nodes each
+ * accept 96 MiB, every node must hold 480 MiB once the network has healed. The heap has room for
+ * twice the limit, so the clients of each of n nodes may add only a <em>share</em> of 2/n of the
+ * limit. Shares apply only if the meter {@linkplain Meter#hasIndependentWriters has independent
+ * writers}, and never restrict one or two nodes.
+ *
+ * <p>A node can still exceed twice the limit in four cases. It may then need a larger heap, and a
+ * broadcast set may no longer fit into a reply.
+ *
+ * <ul>
+ *   <li>A node's first write is exempt from its share, so that a large cluster can store a large
+ *       value.
+ *   <li>A restarted node gets a new share.
+ *   <li>Several sides of a partition overwrite the same large register with a small value. Each
+ *       side reuses the freed space, but the merged state shrinks only once.
+ *   <li>A node relays values, as broadcast's {@code retry} does. It then keeps a pending call for
+ *       each value and each unreachable neighbor.
+ * </ul>
+ *
+ * <p>Error 11 guarantees that a request had no effect. That may be false for a retry, so a known
+ * retry is never refused. A node knows only the attempts that it has received and still remembers.
  *
  * @param <R> the type of client requests
  * @param <P> the type of messages between nodes

@@ -22,6 +22,8 @@ import java.util.Optional;
  * <p>Any other exception, whether from a peer message, a timer or a peer's reply, indicates a bug
  * in the node. The runtime then stops the node, because its state may be corrupt.
  *
+ * <p>A {@link RequestFailed} that no caller can receive is logged.
+ *
  * @param <R> the type of client requests
  * @param <P> the type of messages between nodes
  */

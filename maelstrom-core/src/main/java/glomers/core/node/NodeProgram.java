@@ -100,8 +100,13 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
 
   /**
    * Returns a copy of this program that never receives null from a node or a service. The runtime
-   * rejects a message or a reply with a record component that is missing, is null or has another
-   * JSON type. Use {@code Optional} for a value that may be absent.
+   * rejects a message or a reply before any handler runs, if a component of one of its records is
+   * missing, is null or has another JSON type.
+   *
+   * <p>A key may still be absent if its component is an {@code Optional}, if the constructor
+   * replaces its null, or if an annotation such as {@code @JsonInclude} lets the sender omit it.
+   *
+   * <p>{@link glomers.core.runtime.Step#strict} creates a step with such a program.
    */
   default NodeProgram<R, P> withStrictMessages() {
     return new SimpleProgram<>(

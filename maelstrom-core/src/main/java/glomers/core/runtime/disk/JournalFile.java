@@ -31,12 +31,16 @@ import java.util.zip.CRC32;
  * </pre>
  *
  * <p>Format 1 has a single record type, which the header names. Format 2 is used for a sealed
- * family of record types: each line starts with its type's name and a space.
+ * family of record types. Its header is {@code maelstrom-core journal 2, node n0}, and each line
+ * starts with its type's name and a space. Record fields can be null in both formats. A family also
+ * opens a file in format 1 whose record type belongs to it, and the first call to {@link
+ * #compactIfNeeded} converts that file.
  *
  * <p>An empty line, which is not checksummed, marks everything above it as synced. A power failure
  * can corrupt any line below the last empty line. No message depends on those records yet, so
- * recovery truncates the journal at the first corrupt one. Corruption anywhere else ends the node.
- * The first release wrote no empty lines; in its files only the last line may be incomplete.
+ * recovery truncates the journal at the first corrupt one, and logs that. It syncs the remaining
+ * records before the node sends any message. Corruption anywhere else ends the node. In a file
+ * without empty lines, only the last line may be incomplete.
  *
  * <p>Not thread-safe.
  */

@@ -18,6 +18,11 @@ import java.util.function.Consumer;
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
  * only for that membership: a quorum of one cluster need not overlap with a quorum of another.
+ *
+ * <p>If a node or one of its peers has stored data for another membership, the node exits with a
+ * message, and changes no data. A journal without this file adopts the first membership that opens
+ * it, and the node logs that assumption. If a protocol can change its membership safely, delete the
+ * {@code .members} files before starting the new cluster.
  */
 public final class MembersFile {
 

@@ -32,6 +32,10 @@ import java.util.random.RandomGenerator;
  * ms; {@link #loadCode} does that in advance. The next few hundred messages are interpreted while
  * the JIT compiler works. When 25 JVMs do that at once on two cores, they delay each other's
  * messages by hundreds of milliseconds; {@link #compileCode} moves that work before the load.
+ *
+ * <p>The warm-up runs only if the jar has sample messages in {@code META-INF/training.jsonl}. In a
+ * cluster of ten or more nodes, a node withholds {@code init_ok} until the warm-up has finished or
+ * the node has run for three seconds.
  */
 public final class WarmUp implements Platform, Disk {
 

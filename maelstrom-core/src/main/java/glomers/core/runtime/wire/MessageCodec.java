@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  * becomes a {@link Message}. Its body is the record whose {@code @JsonTypeName} equals the {@code
  * type}, here {@code Echo}, with the components that a plain Jackson mapper would read. Unknown
  * keys are ignored.
+ *
+ * <p>{@code PlainMapperTest} checks, for every message record in this repository, that a plain
+ * mapper and this codec read each other's JSON.
  */
 public interface MessageCodec {
 
