@@ -154,7 +154,7 @@ final class GuaranteesTest {
     assertThat(out.toString(StandardCharsets.UTF_8)).contains("_ok\",\"in_reply_to\":2");
   }
 
-  /** Lists the declared faults in the terms of core's README. */
+  /** Lists the declared faults in the terms of maelstrom-core/docs/steps.md. */
   private static String describe(Promises promises) {
     assertThat(promises.hardships()).containsAll(Set.of(PARTITION, LOSS, DUPLICATION, REORDERING));
     List<String> faults = new ArrayList<>(List.of("network faults"));

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the example nodes in maelstrom-core's README with the commands that it shows. */
+/** Runs the example nodes in maelstrom-core's pages with the commands that they show. */
 @Tag("integration")
 @Order(2)
 final class CoreReadmeTest {
 
-  private static final Path README = Path.of("../../maelstrom-core/README.md");
+  private static final Path CORE = Path.of("../../maelstrom-core");
 
   private static final Pattern FILE =
       Pattern.compile("<!-- file: (\\w+\\.java) -->\n```java\n(.*?)```", Pattern.DOTALL);
@@ -32,14 +32,19 @@ final class CoreReadmeTest {
 
   @BeforeEach
   void save_the_files() throws IOException {
-    for (var file : FILE.matcher(Files.readString(README)).results().toList()) {
+    for (var file : FILE.matcher(pages()).results().toList()) {
       Files.writeString(directory.resolve(file.group(1)), file.group(2));
     }
   }
 
+  private static String pages() throws IOException {
+    return Files.readString(CORE.resolve("README.md"))
+        + Files.readString(CORE.resolve("docs/persistence.md"));
+  }
+
   static Stream<String[]> commands() throws IOException {
     return COMMAND
-        .matcher(Files.readString(README))
+        .matcher(pages())
         .results()
         .map(command -> new String[] {command.group(1), command.group(2)});
   }

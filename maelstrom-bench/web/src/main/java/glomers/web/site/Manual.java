@@ -74,6 +74,13 @@ final class Manual {
             .add(new Entry(row.group(1), addresses.apply("maelstrom-bench/" + row.group(2))));
       }
     }
+    groups.put(
+        "Use the Java library",
+        List.of(
+            new Entry("Setting up a project", addresses.apply("maelstrom-core/docs/project.md")),
+            new Entry("Persistence", addresses.apply("maelstrom-core/docs/persistence.md")),
+            new Entry("Steps and guarantees", addresses.apply("maelstrom-core/docs/steps.md")),
+            new Entry("Limits", addresses.apply("maelstrom-core/docs/limits.md"))));
   }
 
   /** Returns a page's content with the sidebar, which also lists the page's own sections. */
