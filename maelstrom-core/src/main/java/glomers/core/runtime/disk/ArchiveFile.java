@@ -41,7 +41,8 @@ public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
           String.format(
               Locale.ROOT,
               "cannot use %s: the block at byte %d is missing or corrupt. Restore its %d bytes from a"
-                  + " backup, or see 'Recovering from damage' in maelstrom-core's README",
+                  + " backup, or see 'Recovering from damage' in"
+                  + " maelstrom-core/docs/persistence.md",
               file,
               address.position(),
               address.length());
