@@ -25,8 +25,17 @@ import java.util.Optional;
  * <p>A sender that reuses an earlier {@code msg_id} for different content has restarted, and begins
  * a new session. Until then, its requests cannot be told apart from retries.
  *
- * <p>The cache lives in memory. To deduplicate across restarts, store each request's {@link #idOf
- * ID} in the {@link Journal} together with its effect, and {@link #restore} it during replay.
+ * <p>A node that forwards a request must not cache a timeout, because every retry would get that
+ * timeout too. Forward the {@link RequestId} instead, and deduplicate where the request takes
+ * effect, as the log's {@code OwnerNode} does.
+ *
+ * <p>The cache lives in memory. To deduplicate across restarts:
+ *
+ * <ol>
+ *   <li>Store each request's {@link #idOf ID} in the same {@link Journal} record as its effect.
+ *   <li>Call {@link #restore} when you replay that record.
+ *   <li>Include {@link #snapshot} in every snapshot of the journal.
+ * </ol>
  */
 public final class ReplyCache {
 
