@@ -91,37 +91,13 @@ final class ReadmeTest {
     }
   }
 
-  /** Returns a page's anchors: those generated from its headings, and the explicit ones. */
+  /** Returns the anchors that are generated from a page's headings. */
   private static List<String> anchors(Path page) throws IOException {
-    String text = Files.readString(page);
-    Stream<String> headings =
-        text.lines()
-            .filter(line -> line.matches("#+ .*"))
-            .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
-            .map(heading -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'));
-    Stream<String> names =
-        Pattern.compile("<a name=\"([^\"]*)\">").matcher(text).results().map(name -> name.group(1));
-    return Stream.concat(headings, names).toList();
-  }
-
-  @Test
-  void the_anchors_of_the_released_readme_still_exist() throws IOException {
-    assertThat(anchors(README))
-        .contains(
-            "bring-your-own-node",
-            "two-more-nodes",
-            "reading-the-verdict",
-            "the-story-of-an-anomaly",
-            "the-page",
-            "faults",
-            "two-clocks-one-event-loop",
-            "when-a-seed-fails",
-            "in-your-own-tests-with-junit",
-            "swarm-conditions-that-nobody-thought-of",
-            "what-the-checkers-find",
-            "the-other-commands",
-            "how-it-differs-from-maelstrom",
-            "adding-a-workload-or-a-checker");
+    return Files.readAllLines(page).stream()
+        .filter(line -> line.matches("#+ .*"))
+        .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
+        .map(heading -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'))
+        .toList();
   }
 
   @Tag("integration")

@@ -1,5 +1,7 @@
 package glomers.web.site;
 
+import java.util.Collections;
+import java.nio.file.Files;
 import glomers.bench.page.Html;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -37,19 +39,34 @@ final class Redirects {
   /** Each released address, and its new address if the list names one. */
   private final Map<String, Optional<String>> released = new LinkedHashMap<>();
 
+  /** The released address of each section that has moved, and its new address. */
+  private final Map<String, String> movedSections = new LinkedHashMap<>();
+
   /**
-   * Reads a list with one released address per line. A second word on the line is the page's new
-   * address, and {@code #} starts a comment line.
+   * Reads a list with one released address per line, of a page or of a section. A second word on
+   * the line is the new address, and {@code #} starts a comment line.
    */
   Redirects(String list) {
     list.lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.split(" +"))
-        .forEach(words ->
-            released.put(words[0], words.length > 1 ? Optional.of(words[1]) : Optional.empty()));
+        .forEach(this::add);
   }
 
-  /** Returns the released addresses. */
+  private void add(String[] words) {
+    if (words[0].contains("#")) {
+      movedSections.put(words[0], words[1]);
+    } else {
+      released.put(words[0], words.length > 1 ? Optional.of(words[1]) : Optional.empty());
+    }
+  }
+
+  /** Returns the new address of each section that has moved, by its released address. */
+  Map<String, String> movedSections() {
+    return Collections.unmodifiableMap(movedSections);
+  }
+
+  /** Returns the released addresses of pages. */
   Set<String> addresses() {
     return released.keySet();
   }
@@ -84,6 +101,28 @@ final class Redirects {
 
   /** Writes a redirect for each released address that the site no longer has. */
   void write(SiteFolder site) throws IOException {
+    writePages(site);
+    for (var section : movedSections.entrySet()) {
+      writeSection(site, section.getKey(), section.getValue());
+    }
+  }
+
+  /** Adds a hidden link to the section's former page, which {@code moved.js} follows. */
+  private static void writeSection(SiteFolder site, String address, String target)
+      throws IOException {
+    String[] pageAndId = address.split("#");
+    String page = pageAndId[0];
+    String link =
+        String.format(
+            Locale.ROOT,
+            "<a hidden class=\"moved\" id=\"%s\" href=\"%s\"></a>\n",
+            Html.escape(pageAndId[1]),
+            Html.escape(Layout.rootOf(page) + target));
+    String html = Files.readString(site.path().resolve(page));
+    site.write(page, html.replace("</main>", link + "</main>"));
+  }
+
+  private void writePages(SiteFolder site) throws IOException {
     Set<String> existing = site.addresses();
     for (String address : addresses()) {
       if (existing.contains(address)) {

@@ -47,6 +47,23 @@ final class AddressesTest {
   }
 
   @Test
+  void every_moved_section_leads_to_a_heading_and_hides_none() throws IOException {
+    assumeSite();
+    Redirects redirects =
+        new Redirects(Template.resource("/glomers/web/site/released-addresses.txt"));
+    assertThat(redirects.movedSections())
+        .hasSizeGreaterThan(100)
+        .allSatisfy((address, target) -> {
+          String[] old = address.split("#");
+          assertThat(SITE.resolve(old[0])).content().containsOnlyOnce(" id=\"" + old[1] + "\"");
+          String[] current = target.split("#");
+          assertThat(SITE.resolve(current[0]))
+              .content()
+              .containsPattern(current.length == 1 ? "<main" : "<h\\d id=\"" + current[1] + "\"");
+        });
+  }
+
+  @Test
   void every_link_and_redirect_leads_to_a_file() throws IOException {
     assumeSite();
     List<Path> pages;

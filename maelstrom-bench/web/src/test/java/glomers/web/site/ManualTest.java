@@ -71,4 +71,12 @@ final class ManualTest {
     page.waitForURL("**/docs/faults.html#adaptive-faults");
     assertThat(site.browser.complaints()).isEmpty();
   }
+
+  @Test
+  void the_address_of_a_section_that_moved_leads_to_its_new_place() throws Exception {
+    Page page = open("maelstrom-bench/index.html");
+    page.evaluate("location.hash = 'when-a-seed-fails'");
+    page.waitForURL("**/docs/failing-seeds.html");
+    assertThat(site.text("h1")).isEqualTo("Reproducing a failure");
+  }
 }
