@@ -31,9 +31,9 @@ package glomers.core.message;
  *
  * <p>A peer that runs another version of the program may omit a key. The message still arrives,
  * with null, zero or {@code false} for that key, unless its constructor supplies a value. If the
- * handler then throws, the node logs {@code @rejected}, replies to an unanswered call with error 13, and keeps
- * running. Whatever the handler has already changed stays changed. A reply may lack any key,
- * because the caller may read it as a different record. {@link
+ * handler then throws, the node logs {@code @rejected}, replies to an unanswered call with error
+ * 13, and keeps running. Whatever the handler has already changed stays changed. A reply may lack
+ * any key, because the caller may read it as a different record. {@link
  * glomers.core.node.NodeProgram#withStrictMessages} rejects incomplete messages instead.
  *
  * <p>If a node cannot read the message of a peer or a service, it logs {@code @rejected} with the

@@ -1,9 +1,9 @@
 package glomers.web.site;
 
-import java.util.Collections;
-import java.nio.file.Files;
 import glomers.bench.page.Html;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package glomers.web.instead.glomers.core.runtime.wire;
 
-import java.util.Optional;
-import java.nio.ByteBuffer;
 import glomers.core.message.Body;
 import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.Validation;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import tools.jackson.core.exc.StreamReadException;
 
 /** A stub for the Jackson fallback. In the browser, all bodies are regular and have a codec. */
