@@ -1,9 +1,10 @@
-# The 15 scenarios of Gossip Glomers. Run one by its name (make mnb) or its number (make 3b), or run a whole module (make broadcast).
+# The 15 scenarios of Gossip Glomers. Each has the course's number and a short name, so `make 3b` and `make mnb` both run multi-node
+# broadcast. A module's name runs all of its scenarios: `make broadcast`.
 #
 #   $(call built,MODULE)            builds the module's jar, and the test bench
-#   $(call maelstrom-test,FLAGS)    runs `maelstrom test FLAGS`, on our test bench if Maelstrom is not installed;
-#                                   a second argument holds options for the nodes, which follow `--`
+#   $(call maelstrom-test,FLAGS)    runs `maelstrom test FLAGS`, on our test bench if Maelstrom is not installed
 #   $(call check-limits,LIMITS)     fails if that run exceeded the course's limits
+#   solution-options                are passed to our nodes, after `--`
 #
 # `make` without arguments lists the other targets, and variables such as STEP. The bench reads these scenarios from
 # maelstrom-bench/course/course.txt, and MakefileTest checks that both files agree.
@@ -50,15 +51,17 @@ ftb: $(call built,broadcast)
 		--bin broadcast/target/broadcast.jar)
 
 3d: eb-one  # efficient, part 1: short rounds lower the latency
+eb-one: solution-options = --round-millis 30
 eb-one: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
-		--bin broadcast/target/broadcast.jar,--round-millis 30)
+		--bin broadcast/target/broadcast.jar)
 	$(call check-limits,--messages-per-operation 30 --median-millis 400 --max-millis 600)
 
 3e: eb-two  # efficient, part 2: long rounds save messages
+eb-two: solution-options = --round-millis 900
 eb-two: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
-		--bin broadcast/target/broadcast.jar,--round-millis 900)
+		--bin broadcast/target/broadcast.jar)
 	$(call check-limits,--messages-per-operation 20 --median-millis 1000 --max-millis 2000)
 
 # ---- Challenge 4: grow-only counter

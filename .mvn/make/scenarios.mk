@@ -54,12 +54,16 @@ define run-test
 $(call word-of-shell,$(HARNESS)) test $(1)
 endef
 
+# A scenario that tunes our solution sets this variable.
+solution-options :=
+
+# Separates the course's flags from our program, because DISK adds flags before it, and FILE replaces it.
 without-program = $(filter-out --bin %.jar,$(1))
 
 define maelstrom-test
 $(call need-harness,$(call without-program,$(1)))
 @echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))"
-$(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(2)))
+$(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))
 endef
 
 # Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still

@@ -36,7 +36,7 @@ class MakefileTest {
 
     String rule() {
       String jar = module + "/target/" + module + ".jar";
-      String test = flags + " --bin " + jar + (options.isEmpty() ? "" : "," + options);
+      String test = flags + " --bin " + jar;
       return (target + ": $(call built," + module + ")")
           + ("\n\t$(call maelstrom-test," + test + ")")
           + (limits.isEmpty() ? "" : "\n\t$(call check-limits," + limits + ")");
@@ -51,6 +51,10 @@ class MakefileTest {
             .map(Scenario::parse)
             .toList();
     List<String> expected = new ArrayList<>(scenarios.stream().map(Scenario::rule).toList());
+    scenarios.stream()
+        .filter(scenario -> !scenario.options.isEmpty())
+        .map(scenario -> scenario.target + ": solution-options = " + scenario.options)
+        .forEach(expected::add);
     expected.addAll(aliases(scenarios, Scenario::challenge, Scenario::target));
     expected.addAll(aliases(scenarios, Scenario::module, Scenario::challenge));
 
