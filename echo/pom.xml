@@ -36,6 +36,7 @@
     </dependency>
   </dependencies>
 
+  <!-- These two plugins build the fat jar and make it executable. The workspace's POM configures them. -->
   <build>
     <plugins>
       <plugin>

@@ -23,7 +23,8 @@
  * <p>You can skip the other classes on a first reading. {@code PendingCalls} retries the node's own
  * requests, {@code TimerQueue} holds its timers, and {@code NodeLog} explains errors. The
  * subpackages hold the JSON format ({@code wire}), the journal ({@code disk}), and what a process
- * does only when it starts ({@code startup}).
+ * does when it starts ({@code startup}). Its {@code StartupGate} sees every message, but lets them
+ * all pass once the cluster is running.
  *
  * <p>Only {@code Nodes} and {@code Step} are part of the API.
  */

@@ -28,7 +28,8 @@ import tools.jackson.core.io.SerializedString;
  *
  * <p>Decoding takes two passes. The first reads the {@link Envelope}, so that even a malformed
  * request can get an error reply. The second decodes the body into a record, with {@link
- * BodyFormat}. Unknown fields are ignored.
+ * BodyFormat}. Unknown fields are ignored. For a stream of lines, {@link LineDecoder} first tries
+ * to get the same result in one pass.
  *
  * <p>A request or peer message is decoded into the record whose {@code @JsonTypeName} equals the
  * message's {@code type}. A response is decoded into the record or family that the caller expects,
