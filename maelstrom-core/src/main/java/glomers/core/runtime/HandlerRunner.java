@@ -117,13 +117,22 @@ final class HandlerRunner {
 
   // ------------------------------------------------------------------------------- replies
 
-  /** Implements {@link Context#reply}. Only the replies to requests are limited to one. */
+  /**
+   * Implements {@link Context#reply}. A request gets one reply per delivery, whereas a peer message
+   * may get several.
+   */
   void reply(Message<?> message, Body body) {
-    if (message.body() instanceof PeerMessage && !requestType.isInstance(message.body())) {
+    OpenRequest request = recent.find(message, current);
+    if (request != null) {
+      replyIfOwed(request, body);
+    } else if (message.body() instanceof PeerMessage && !requestType.isInstance(message.body())) {
       transmit(message.src(), message.msgId(), body);
       openPeerCall = message == openPeerCall ? null : openPeerCall;
-    } else {
-      replyToRequest(message, body);
+    } else if (!recent.wasAnswered(message)) {
+      // This node has no record of the request: it is too old, or another node has received it.
+      transmit(message.src(), message.msgId(), body);
+      unansweredCount -=
+          message.msgId().isPresent() && requestType.isInstance(message.body()) ? 1 : 0;
     }
   }
 
@@ -131,18 +140,6 @@ final class HandlerRunner {
   void replyIfWaiting(Message<?> message, Body body) {
     if (message == openPeerCall || requestType.isInstance(message.body())) {
       reply(message, body);
-    }
-  }
-
-  private void replyToRequest(Message<?> message, Body body) {
-    OpenRequest request = recent.find(message, current);
-    if (request != null) {
-      replyIfOwed(request, body);
-    } else if (!recent.wasAnswered(message)) {
-      // This node has no record of the request: it is too old, or another node has received it.
-      transmit(message.src(), message.msgId(), body);
-      unansweredCount -=
-          message.msgId().isPresent() && requestType.isInstance(message.body()) ? 1 : 0;
     }
   }
 

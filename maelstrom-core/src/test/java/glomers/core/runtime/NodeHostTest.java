@@ -431,6 +431,27 @@ class NodeHostTest {
   }
 
   @Test
+  void a_reply_to_a_request_that_was_wrapped_in_a_peer_message_is_its_only_reply() {
+    record Forward() implements PeerMessage {}
+    behaviour =
+        (context, request) -> {
+          var wrapped =
+              new Message<>(
+                  request.src(),
+                  request.dest(),
+                  new Forward(),
+                  request.msgId(),
+                  request.inReplyTo());
+          context.reply(wrapped, new ReadOk(StringNode.valueOf("v")));
+          context.reply(request, new ReadOk(StringNode.valueOf("again")));
+        };
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+
+    assertThat(world.sent).filteredOn(line -> line.contains("read_ok")).hasSize(1);
+  }
+
+  @Test
   void each_delivery_of_a_retried_request_gets_a_reply() {
     init();
     receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
