@@ -144,12 +144,12 @@ public final class Databind {
     try {
       return completeBinder.readValue(bytes, offset, length, type);
     } catch (MismatchedInputException e) {
-      T body = strictBinder.readValue(bytes, offset, length, type);
+      T copy = strictBinder.readValue(bytes, offset, length, type); // a getter may change it
       JsonNode received = binder.readTree(bytes, offset, length);
-      if (Completeness.lacksZero(received, forSameType(body).valueToTree(new Keys(body)))) {
+      if (Completeness.lacksZero(received, forSameType(copy).valueToTree(new Keys(copy)))) {
         throw e;
       }
-      return body;
+      return strictBinder.readValue(bytes, offset, length, type);
     }
   }
 
