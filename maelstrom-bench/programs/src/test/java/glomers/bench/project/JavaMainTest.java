@@ -168,6 +168,20 @@ final class JavaMainTest {
         run();
         """,
         """
+        class Once {
+          static {
+            try {
+              java.lang.management.ManagementFactory.getPlatformMBeanServer().registerMBean(
+                  new javax.management.timer.Timer(), new javax.management.ObjectName("life:name=block"));
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          }
+        }
+        new Once();
+        run();
+        """,
+        """
         class Unused {
           static { Thread.ofPlatform().daemon().start(() -> {}); }
           static void use() {}

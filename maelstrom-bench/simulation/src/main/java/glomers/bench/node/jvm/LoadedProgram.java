@@ -81,9 +81,9 @@ public final class LoadedProgram implements ProgramSource {
               .map(field -> field + " is a mutable static field")
               .or(() ->
                   own.usedBy(mainClass).stream()
-                      .filter(own::hasOnlyStaticBlocks)
+                      .filter(own::setsPropertyWhenInitialized)
                       .findFirst()
-                      .map(name -> name + " has a static block"));
+                      .map(name -> name + " sets a property in a static block"));
       return new LoadedProgram(classes, others, reloadReason, arguments).tried(inspection);
     } catch (Guest.Breakdown end) {
       throw rejection("a static initializer", end);

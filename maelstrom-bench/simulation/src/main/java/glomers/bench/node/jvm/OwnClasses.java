@@ -10,10 +10,11 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
-import java.lang.reflect.AccessFlag;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -103,13 +104,18 @@ final class OwnClasses {
   }
 
   /**
-   * Returns whether a class has a static initializer but no static field. Such an initializer
-   * exists for its side effects, which each node needs.
+   * Returns whether a class's static initializer sets a system property. Each node has its own
+   * properties, so each must run that initializer.
    */
-  boolean hasOnlyStaticBlocks(String name) {
-    ClassModel type = ClassFile.of().parse(file(name).orElseThrow());
-    return type.fields().stream().noneMatch(field -> field.flags().has(AccessFlag.STATIC))
-        && type.methods().stream().anyMatch(it -> it.methodName().equalsString("<clinit>"));
+  boolean setsPropertyWhenInitialized(String name) {
+    return ClassFile.of().parse(file(name).orElseThrow()).methods().stream()
+        .filter(method -> method.methodName().equalsString("<clinit>"))
+        .flatMap(method -> method.code().stream())
+        .flatMap(CodeModel::elementStream)
+        .anyMatch(element ->
+            element instanceof InvokeInstruction call
+                && call.owner().name().equalsString("java/lang/System")
+                && call.name().equalsString("setProperty"));
   }
 
   /** Returns a class and the program's classes that it references, transitively. */
