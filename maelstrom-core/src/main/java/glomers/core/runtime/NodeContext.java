@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The {@link Context} that a {@link NodeHost} gives its node. It only delegates: replies and timers
- * go to the {@link HandlerRunner}, calls to {@link PendingCalls}, and the rest to the {@link
+ * The {@link Context} that a {@link NodeHost} gives its node. It mostly delegates: replies and
+ * timers go to the {@link HandlerRunner}, calls to {@link PendingCalls}, and the rest to the {@link
  * Platform}. Not thread-safe.
  */
 final class NodeContext implements Context {
