@@ -20,12 +20,13 @@ import tools.jackson.databind.node.ObjectNode;
  * answers. That is the mark of a forgotten acknowledgement.
  *
  * <p>A {@code msg_id} does not prove that a sender expects a reply, because many programs number
- * all their messages. But one-way gossip repeats only the sender's latest state, or at most one
+ * all their messages. But one-way gossip usually repeats only the sender's latest state, or one
  * entry for each node, whereas retries accumulate. A link therefore counts only if it repeats more
- * different requests than there are nodes.
+ * different requests than there are nodes. Numbered gossip in more pieces looks exactly like
+ * retries.
  *
- * <p>A type is reported if a node still resends it 5 s into the recovery time, and no node has
- * answered it in that time. Messages without a {@code msg_id} are ignored.
+ * <p>A type is reported if a node still resends it one client timeout into the recovery time, and
+ * no node has answered it in that time. Messages without a {@code msg_id} are ignored.
  */
 final class UnansweredCalls implements Network.Observer {
 
@@ -69,7 +70,9 @@ final class UnansweredCalls implements Network.Observer {
     String json = new String(packet.json(), StandardCharsets.ISO_8859_1);
     boolean mayBeFirstReply = !byRoute.isEmpty() && json.contains("\"in_reply_to\"");
     if (!mayBeFirstReply
-        && (!json.contains("\"msg_id\"") || answeredTypes.contains(packet.type()))) {
+        && (requests >= MAX_REQUESTS
+            || !json.contains("\"msg_id\"")
+            || answeredTypes.contains(packet.type()))) {
       return;
     }
     ObjectNode body = packet.body();
@@ -110,7 +113,7 @@ final class UnansweredCalls implements Network.Observer {
 
   /** Ignores the order of elements, because a hash set may list them differently each time. */
   private static int unorderedHash(JsonNode json) {
-    int hash = json.isContainer() ? 1 : json.toString().hashCode();
+    int hash = json.isContainer() ? 1 : json.hashCode();
     for (JsonNode element : json) {
       hash += unorderedHash(element);
     }

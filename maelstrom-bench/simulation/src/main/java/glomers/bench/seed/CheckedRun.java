@@ -133,6 +133,9 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     }
     if (!isBrief && record.hasHungRequest() && verdict.validity() == Validity.VALID) {
       // Only a replay records which handlers wait. A failure gets that replay when it is reported.
+      if (record.messages().isEmpty() && record.isRepeatable()) {
+        record = replayed(spec, record).record();
+      }
       record = OriginReplay.addOrigins(record, spec);
       return new CheckedRun(record, Explainer.explained(verdict, record));
     }

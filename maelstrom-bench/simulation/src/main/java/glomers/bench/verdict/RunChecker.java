@@ -387,20 +387,22 @@ public final class RunChecker {
     boolean showsInput = request.type().equals(operation.name()) && !operation.input().isNull();
     String description =
         PlainText.format(
-            "c%d sent %s%s to %s at %s, and it never got a reply, %s",
+            "c%d sent %s%s to %s at %s, and %s",
             operation.process(),
             request.type(),
             showsInput ? " " + JsonSummary.brief(operation.input()) : "",
             request.node(),
             Seconds.of(request.sentNanos()),
-            run.isDisturbed() ? "not even after all faults had ended" : "in a run without faults");
+            isKnownToBeFaultFree()
+                ? "timed out without a reply, in a run without faults"
+                : "still had no reply at the end of the run");
     diagnostics.add(Diagnostic.warning(Diagnostic.NO_REPLY, description));
   }
 
   private void reportUnanswered(Unanswered.Call call) {
     String description =
         PlainText.format(
-            "at the end of the run, %s was still resending %,d different %s requests to %s. They arrived, but no reply named one in in_reply_to",
+            "at the end of the run, %s was still resending %,d different %s requests to %s. They arrived, but no reply named one in in_reply_to. Ignore this if they need no reply",
             call.src(), call.count(), call.type().isEmpty() ? "untyped" : call.type(), call.dest());
     diagnostics.add(Diagnostic.warning("unanswered-call", description));
   }

@@ -47,8 +47,7 @@ final class UnansweredTest {
   @Test
   void a_read_that_a_partition_leaves_waiting_for_ever_is_shown() {
     assertThat(warnings("broadcast", PARTITIONS, UnansweredTest::asksBeforeReading).get("no-reply"))
-        .matches(
-            ".*c\\d sent read to n\\d at .* never got a reply, not even after all faults had ended");
+        .matches(".*c\\d sent read to n\\d at .* still had no reply at the end of the run");
     assertThat(warnings("broadcast", LOAD, UnansweredTest::asksBeforeReading)).isEmpty();
   }
 
@@ -94,6 +93,25 @@ final class UnansweredTest {
     var record = test("echo", 3, options, slow).run(RunObserver.NONE);
 
     assertThat(record.isDisturbed()).isTrue();
+    assertThat(record.hasHungRequest()).isFalse();
+  }
+
+  @Test
+  void a_forwarded_request_that_the_crash_of_a_peer_loses_is_not_shown() {
+    Consumer<SmallNode> forwarding =
+        node -> {
+          node.on("ping", ping -> node.after(300, ping::reply));
+          node.on(
+              "echo",
+              echo ->
+                  node.ask(
+                      node.others.getFirst(), _ -> echo.reply("echo", echo.get("echo")), "ping"));
+        };
+    String options =
+        "--time-limit 60 --recovery-deadline 30 --late-retries 1 --recovery 10 --nemesis-interval 8 --nemesis kill";
+    var record = test("echo", 3, options, forwarding).run(RunObserver.NONE);
+
+    assertThat(record.history()).anyMatch(operation -> !operation.isOk());
     assertThat(record.hasHungRequest()).isFalse();
   }
 
