@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -165,5 +166,41 @@ final class AnalyzeMaelstromTest {
     assertThat(analyze("").out())
         .contains("VALID  kafka")
         .doesNotContain("INVALID", "not requested");
+  }
+
+  @Test
+  void a_node_without_a_client_needs_no_final_read() throws IOException {
+    write(
+        """
+        {:time 1, :type :invoke, :process 0, :f :broadcast, :value 0}
+        {:time 2, :type :ok, :process 0, :f :broadcast, :value 0}
+        {:time 11000000000, :type :invoke, :process 0, :f :read, :final? true}
+        {:time 11001000000, :type :ok, :process 0, :f :read, :value [0], :final? true}
+        """,
+        "-w broadcast --node-count 3 --concurrency 1");
+    Path logs = Files.createDirectory(run.resolve("node-logs"));
+    for (String node : List.of("n0", "n1", "n2")) {
+      Files.createFile(logs.resolve(node + ".log"));
+    }
+    BenchCli bench = BenchCli.run("analyze --test " + run + " --store " + store);
+
+    assertThat(bench.status()).as(bench.toString()).isZero();
+    assertThat(bench.out()).doesNotContain("no-final-read");
+  }
+
+  @Test
+  void a_timeout_in_a_run_without_faults_is_shown() throws IOException {
+    write(
+        """
+        {:time 1, :type :invoke, :process 0, :f :generate}
+        {:time 2, :type :ok, :process 0, :f :generate, :value 1}
+        {:time 3, :type :invoke, :process 0, :f :generate}
+        {:time 5000000003, :type :info, :process 0, :f :generate, :error :net-timeout}
+        """,
+        "-w unique-ids --node-count 1");
+    Files.writeString(
+        run.resolve("results.edn"), "{:valid? true, :net {:clients {:send-count 5}}}");
+
+    assertThat(analyze("").out()).contains("no-reply", "timed out without a reply");
   }
 }

@@ -168,7 +168,7 @@ final class CheckOutputTest {
     assertThat(check("3b" + SMALL, bug).out())
         .contains("\nVALID", "without faults", "sent broadcast 3 to");
     assertThat(check("3b --nemesis pause --nemesis-interval 0.2" + SMALL, bug).out())
-        .contains("\nVALID", "sent broadcast 3 to", "not even after all faults had ended")
+        .contains("\nVALID", "sent broadcast 3 to", "still had no reply at the end of the run")
         .doesNotContain("without faults");
   }
 

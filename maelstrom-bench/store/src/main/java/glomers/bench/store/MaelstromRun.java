@@ -50,6 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li>The times of log lines. The report shows the logs, but not in its timeline, and exceptions
  *       are not counted.
  *   <li>The sizes of messages. There is no metric of bytes.
+ *   <li>Final reads of the nodes that had no client. Those nodes are not checked.
  * </ul>
  */
 final class MaelstromRun {

@@ -1,5 +1,6 @@
 package glomers.bench.store;
 
+import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.TracedMessage;
@@ -89,7 +90,7 @@ final class StoredRecords {
     ObjectNode json =
         isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
-    upgrade(json);
+    upgrade(json, run);
     RunRecord record = Json.convert(json, RunRecord.class);
     return record
         .withOrigins(run.origins(), record.finalState().blockedThreads())
@@ -97,9 +98,9 @@ final class StoredRecords {
   }
 
   /** Adds the components that earlier releases did not record. */
-  private static void upgrade(ObjectNode record) {
+  private static void upgrade(ObjectNode record, StoredRun run) {
     record.putIfAbsent("origins", Json.tree(Origins.NONE));
-    record.putIfAbsent("unanswered", Json.tree(Unanswered.NONE));
+    record.putIfAbsent("unanswered", Json.tree(firstTimeout(run)));
     record.putIfAbsent("length", Json.tree(RunRecord.Length.COMPLETE));
     record.withObjectProperty("logs").putIfAbsent("races", record.arrayNode());
     for (JsonNode threads : record.withObjectProperty("blockedThreads")) {
@@ -108,12 +109,27 @@ final class StoredRecords {
     }
   }
 
+  /** Returns the first timeout, unless a fault may explain it. */
+  private static Unanswered firstTimeout(StoredRun run) {
+    boolean isFaultFree =
+        run.faults().isEmpty()
+            && run.messages().stream().noneMatch(one -> one.isCopy() || one.fate().isMissed());
+    return new Unanswered(
+        run.history().stream()
+            .filter(one -> isFaultFree && one.errorKind() == Operation.ErrorKind.NO_ANSWER)
+            .findFirst()
+            .map(one ->
+                new Unanswered.Request(one.index(), one.name(), one.node(), one.invokedNanos())),
+        Optional.empty());
+  }
+
   private static ObjectNode reconstruct(StoredRun run, TestOptions options) {
     ObjectNode results = run.results();
     ObjectNode json =
         (ObjectNode)
             toJson(
                 RunRecord.ofEvents(options, run.history(), run.faults(), List.of(), run.failure()));
+    json.remove("unanswered");
     json.put("omittedMessages", results.path("omitted-message-count").asLong(0));
     json.set(
         "logs",

@@ -89,7 +89,7 @@ public final class AnalyzeCommand extends Subcommand {
   /** Returns the run's record; empty for an old run of the bench whose options are unknown. */
   private Optional<RunRecord> record(StoredRun run) throws IOException {
     if (run.isMaelstroms()) {
-      return Optional.of(run.record(optionsOfMaelstrom(run)));
+      return Optional.of(run.record(withNodesOfClients(optionsOfMaelstrom(run))));
     }
     try {
       Optional<TestOptions> options = optionsOfBench(run);
@@ -110,6 +110,11 @@ public final class AnalyzeCommand extends Subcommand {
       words.addAll(options);
     }
     return CommandText.of(words);
+  }
+
+  /** Leaves out the nodes without a client, from which Maelstrom attempts no final read. */
+  private static TestOptions withNodesOfClients(TestOptions options) {
+    return options.withNodes(options.nodes().stream().limit(options.load().concurrency()).toList());
   }
 
   /** Returns the options of Maelstrom's run, or asks for them, because they decide the verdict. */
