@@ -20,7 +20,8 @@ import java.util.Optional;
  * handler has replied in the meantime, their exceptions are only logged.
  *
  * <p>Any other exception, whether from a peer message, a timer or a peer's reply, indicates a bug
- * in the node. The runtime then stops the node, because its state may be corrupt.
+ * in the node. The runtime then stops the node with exit status 3, because its state may be
+ * corrupt. The node keeps running only if the peer's message lacked a key; see {@link PeerMessage}.
  *
  * <p>A {@link RequestFailed} that no caller can receive is logged.
  *

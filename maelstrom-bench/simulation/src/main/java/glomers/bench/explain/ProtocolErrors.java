@@ -14,12 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Finds messages that violate Maelstrom's protocol, or that a common library cannot read.
- *
- * <p>A message to another node or a service before all nodes have replied to {@code init} gets only
- * a remark. Maelstrom's own demos send that early.
- */
+/** Finds messages that violate Maelstrom's protocol, or that a common library cannot read. */
 final class ProtocolErrors {
 
   /** The default limit of Go's {@code bufio.Scanner}, which the official Go library uses. */

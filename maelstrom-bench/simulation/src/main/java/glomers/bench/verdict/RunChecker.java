@@ -64,6 +64,10 @@ import java.util.function.Predicate;
  * <p>A reply to a client that has timed out is a risk on Maelstrom. Its warning is omitted with
  * {@code --retry} or {@code --patience}. Pauses and clock faults delay the timers of any program,
  * so a run with either keeps its plain headline.
+ *
+ * <p>A message to another node or a service before all nodes have replied to {@code init} gets only
+ * a remark, because Maelstrom's own demos send that early. The first node may already use the
+ * services.
  */
 public final class RunChecker {
 
