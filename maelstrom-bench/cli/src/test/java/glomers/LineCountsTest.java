@@ -36,7 +36,7 @@ final class LineCountsTest {
     List<String> actual =
         Stream.of(nodes.split(" "))
             .filter(node -> !node.isEmpty())
-            .map(node -> format("%,d lines, or %,d", size.alone(node), size.withDependencies(node)))
+            .map(node -> countInTheLesson(size, node))
             .toList();
 
     assertThat(countsInThePagesOf(module)).isEqualTo(actual);
@@ -65,6 +65,14 @@ final class LineCountsTest {
     long algorithm = size.ofPackages("raft", "paper");
     assertThat(readmeCellAfter("raft"))
         .isEqualTo(format("%,d of %,d", algorithm, size.withDependencies("RaftServer")));
+  }
+
+  /** Returns a node's count. The README's table has the total of every step but {@code leader}. */
+  private static String countInTheLesson(StepSize size, String node) {
+    if (node.equals("LeaderNode")) {
+      return format("%,d lines, or %,d", size.alone(node), size.withDependencies(node));
+    }
+    return format("%,d lines", size.alone(node));
   }
 
   private static List<String> countsInThePagesOf(String module) throws IOException {
