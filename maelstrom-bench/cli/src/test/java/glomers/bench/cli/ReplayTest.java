@@ -39,7 +39,7 @@ final class ReplayTest {
   void take_the_node_from_the_readme() throws IOException {
     Matcher block =
         Pattern.compile("<!-- file: (\\w+\\.java) -->\n```java\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Path.of("../../README.md")));
+            .matcher(Files.readString(Path.of("../../maelstrom-core/README.md")));
     assertThat(block.find()).isTrue();
     Path source = Files.writeString(directory.resolve(block.group(1)), block.group(2));
     command =

@@ -36,7 +36,7 @@ final class JavaSourceTest {
   void extract_the_node_from_the_readme() throws IOException {
     Matcher block =
         Pattern.compile("<!-- file: (\\w+\\.java) -->\n```java\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Path.of("../../README.md")));
+            .matcher(Files.readString(Path.of("../../maelstrom-core/README.md")));
     assertThat(block.find()).isTrue();
     node = block.group(2);
     source = Files.writeString(directory.resolve(block.group(1)), node);
