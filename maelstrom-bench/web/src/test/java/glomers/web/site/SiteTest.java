@@ -179,7 +179,7 @@ final class SiteTest {
     assertThat(count(".outline .passed")).isZero();
 
     browser.open(SITE.resolve("kafka-log/index.html"));
-    assertThat(count("p:has([name=leader-election]) + p [href$=\"raft.html\"]")).isEqualTo(1);
+    assertThat(count("#leader-election[href$=\"raft.html#leader-election\"]")).isEqualTo(1);
   }
 
   @Test
