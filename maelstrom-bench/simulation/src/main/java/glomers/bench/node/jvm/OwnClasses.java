@@ -105,7 +105,7 @@ final class OwnClasses {
 
   /**
    * Returns whether a class's static initializer sets a system property. Each node has its own
-   * properties, so each must run that initializer.
+   * properties, so each must run that initializer. The class file has already been rewritten.
    */
   boolean setsPropertyWhenInitialized(String name) {
     return ClassFile.of().parse(file(name).orElseThrow()).methods().stream()
@@ -114,7 +114,7 @@ final class OwnClasses {
         .flatMap(CodeModel::elementStream)
         .anyMatch(element ->
             element instanceof InvokeInstruction call
-                && call.owner().name().equalsString("java/lang/System")
+                && call.owner().matches(GuestGlobals.class.describeConstable().orElseThrow())
                 && call.name().equalsString("setProperty"));
   }
 
