@@ -70,8 +70,9 @@ endef
 # points to an earlier run.
 if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
 
-# The course's limits do not apply to a run in which nodes are killed.
-check-limits = $(if $(call has-disk,$@),,$(call if-it-left-a-run,$(BENCH) limits store/latest $(1)))
+# The course's limits do not apply to a run in which nodes are killed. A variable such as eb-one.limits replaces them, which lets
+# CI ignore the latency on a busy machine.
+check-limits = $(if $(call has-disk,$@),,$(call if-it-left-a-run,$(BENCH) limits store/latest $(or $($@.limits),$(1))))
 
 # ---- All scenarios
 

@@ -136,4 +136,10 @@ final class ScenarioTargetsTest {
   void an_unknown_target_gets_advice() throws IOException {
     assertThat(make("3f")).contains("There is no target '3f'");
   }
+
+  @Test
+  void a_variable_replaces_the_limits_of_a_scenario() throws IOException {
+    assertThat(make("--dry-run 3d eb-one.limits=--max-millis=9"))
+        .contains("limits store/latest --max-millis=9\n");
+  }
 }
