@@ -297,6 +297,11 @@ public record TestOptions(
       this(consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, rules, Severity.FAIL);
     }
 
+    /** Returns whether some operations must succeed, but not all. */
+    public boolean hasPartialAvailability() {
+      return okFraction.stream().anyMatch(fraction -> 0 < fraction && fraction < 1);
+    }
+
     public Demands withRules(RuleSet other) {
       return new Demands(
           consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, other, exceptions);

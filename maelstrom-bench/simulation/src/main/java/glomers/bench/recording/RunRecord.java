@@ -251,14 +251,6 @@ public record RunRecord(
     return !faults.isEmpty() || network.hasDrops();
   }
 
-  /**
-   * Returns whether a correct node may refuse all of a few requests under this run's conditions:
-   * during a fault, before an election, or because a key does not exist.
-   */
-  public boolean mayRefuseFewRequests() {
-    return isDisturbed() || WorkloadKind.of(options) == WorkloadKind.LIN_KV;
-  }
-
   /** Returns whether the processors were saturated, which can delay nodes that are processes. */
   public boolean wasMachineBusy() {
     return timing.busyPart.orElse(0) >= MachineLoad.BUSY;

@@ -16,6 +16,7 @@ import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk.Extent;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.WrongReplies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,9 +44,9 @@ import java.util.function.Function;
  *       Its values are renumbered only if it still fails that way.
  *   <li>The final phase is removed only if the failure does not need it. A plan without it never
  *       fails because the nodes have not converged, so no value counts as {@code lost}.
- *   <li>A shrunk plan does not fail with {@code never-ok} under faults or in {@code lin-kv}, unless
- *       a recovery probe never succeeds. Without a recovery deadline, such a failure is therefore
- *       not shrunk: a correct node may also refuse the few requests of a tiny run.
+ *   <li>A correct node may refuse the few requests of a tiny run. A missed fraction of availability
+ *       is therefore not shrunk, and {@code never-ok} is shrunk only if the run has a recovery
+ *       deadline, or the node {@linkplain WrongReplies#isRejection rejected} the request.
  *   <li>A failure before the clients start is not shrunk.
  *   <li>All simulated failures share one time limit, and the experiments that find the cause may
  *       take another quarter of that time.

@@ -41,14 +41,17 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
   }
 
   /**
-   * Returns whether an anomaly would still indicate a bug in a tiny run. {@code never-ok} does not
-   * if a correct node may also refuse the few requests of such a run, unless clients retry them
-   * until a recovery deadline.
+   * Returns whether an anomaly would still indicate a bug in a tiny run. A correct node may also
+   * refuse the few requests of such a run, unless clients retry them until a recovery deadline.
    */
   private static boolean survivesShrinking(Anomaly anomaly, RunRecord run) {
-    return !anomaly.type().equals("never-ok")
-        || run.options().load().recoveryDeadlineSeconds().isPresent()
-        || !run.mayRefuseFewRequests();
+    return switch (anomaly.type()) {
+      case "never-ok" ->
+          run.options().load().recoveryDeadlineSeconds().isPresent()
+              || anomaly.operations().stream().anyMatch(WrongReplies::isRejection);
+      case "unavailable" -> !run.options().demands().hasPartialAvailability();
+      default -> true;
+    };
   }
 
   /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */

@@ -137,7 +137,7 @@ public final class RunChecker {
       check("recovery", this::untestedRecovery);
     }
 
-    check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
+    check("availability", new AvailabilityChecker(requiredOkFraction(), isMaelstroms));
     if (!isBrief || demands.maxStallSeconds().isPresent()) {
       Set<String> mayStall = workload.functionsThatMayAlwaysFail();
       check(
@@ -191,22 +191,35 @@ public final class RunChecker {
 
   /**
    * Returns the functions that are exempt from {@code never-ok}. With a recovery deadline, a
-   * function fails that rule only if it did not succeed until the deadline either.
+   * function fails that rule only if it did not succeed until the deadline either. A truncated run
+   * has too few requests to show that a node would never have become ready, so only a function that
+   * a node rejected can fail there.
    */
   private Set<String> functionsThatMayAlwaysFail() {
     Demands demands = options.demands();
     boolean mayAllFail =
-        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL
-            || isTruncated() && run.mayRefuseFewRequests();
-    if (!mayAllFail && options.load().recoveryDeadlineSeconds().isEmpty()) {
-      return workload.functionsThatMayAlwaysFail();
-    }
+        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
     Set<String> functions = new HashSet<>(history.stream().map(Operation::function).toList());
-    run.finalState()
-        .unresolved()
-        .filter(unresolved -> !unresolved.hasEverSucceeded())
-        .ifPresent(_ -> functions.remove(lastAttempt().function()));
+    if (mayAllFail || options.load().recoveryDeadlineSeconds().isPresent()) {
+      run.finalState()
+          .unresolved()
+          .filter(unresolved -> !unresolved.hasEverSucceeded())
+          .ifPresent(_ -> functions.remove(lastAttempt().function()));
+    } else {
+      history.stream()
+          .filter(operation -> !isTruncated() || WrongReplies.isRejection(operation))
+          .map(Operation::function)
+          .forEach(functions::remove);
+      functions.addAll(workload.functionsThatMayAlwaysFail());
+    }
     return functions;
+  }
+
+  /** Returns the required availability. A part of a test says nothing about a fraction of it. */
+  private OptionalDouble requiredOkFraction() {
+    return isTruncated() && options.demands().hasPartialAvailability()
+        ? OptionalDouble.empty()
+        : options.demands().okFraction();
   }
 
   private Operation lastAttempt() {
@@ -265,18 +278,13 @@ public final class RunChecker {
     return found.toVerdict(Map.of());
   }
 
-  /**
-   * Returns whether a shrunk plan has no read that could be checked. A program passes such a plan
-   * if all operations succeed, or if the run ends before the nodes could recover from its faults.
-   */
+  /** Returns whether a shrunk plan has no read that could be checked. Such a plan passes. */
   private boolean isTooShortToRead(Verdict verdict) {
     return verdict
             .undecided()
             .filter(Set.of(SetChecker.NOTHING_READ, CounterChecker.NO_FINAL_PHASE)::contains)
             .isPresent()
-        && isTruncated()
-        && (run.history().stream().allMatch(Operation::isOk)
-            || !hasFinalPhase() && run.isDisturbed());
+        && isTruncated();
   }
 
   private void check(String name, Checker checker) {

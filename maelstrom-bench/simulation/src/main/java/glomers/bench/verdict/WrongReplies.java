@@ -5,11 +5,14 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.text.PlainText;
+import glomers.core.message.ErrorCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Distinguishes the anomalies that replies prove from those that more time could resolve. */
 public final class WrongReplies {
@@ -75,5 +78,15 @@ public final class WrongReplies {
   /** Returns whether an operation got a reply that can be wrong, which an error cannot. */
   public static boolean isEvidence(Operation operation) {
     return operation.isOk() || operation.errorKind() == Operation.ErrorKind.MALFORMED_REPLY;
+  }
+
+  /**
+   * Returns whether a node did not understand an operation, or sent a reply that its client did not
+   * understand. A delay can explain any other failure, because the node may not have been ready.
+   */
+  public static boolean isRejection(Operation operation) {
+    return operation.errorKind() == Operation.ErrorKind.MALFORMED_REPLY
+        || Stream.of(ErrorCode.NOT_SUPPORTED, ErrorCode.MALFORMED_REQUEST)
+            .anyMatch(code -> operation.error().startsWith(PlainText.label(code) + ":"));
   }
 }

@@ -157,8 +157,7 @@ final class Regressions {
       return List.of();
     }
     // A few operations say nothing about a fraction of availability.
-    double availability = scenario().demands().okFraction().orElse(1);
-    boolean isUsable = (availability == 0 || availability == 1) && isWithinCheck(smallest);
+    boolean isUsable = !scenario().demands().hasPartialAvailability() && isWithinCheck(smallest);
     boolean isEnough = isUsable && inOwnCluster(smallest.options()).equals(smallest.options());
     Optional<Plan> original = isEnough ? Optional.empty() : read(saved.originalPlan());
     return Stream.concat(Stream.of(smallest).filter(_ -> isUsable), original.stream())

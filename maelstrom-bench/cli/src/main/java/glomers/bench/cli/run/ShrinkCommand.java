@@ -75,7 +75,7 @@ public final class ShrinkCommand extends Subcommand {
 
     if (!isShrunk) {
       print(
-          "There is nothing to shrink: this run does not fail with this program, or its failure (never-ok) cannot be shrunk.");
+          "There is nothing to shrink: this run does not fail with this program, or a correct node could also fail a smaller run.");
     }
     return isShrunk ? 0 : 1;
   }
