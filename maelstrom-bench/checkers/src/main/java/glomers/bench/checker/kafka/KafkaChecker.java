@@ -45,6 +45,16 @@ public final class KafkaChecker implements Checker {
    */
   @Override
   public Verdict check(List<Operation> history) {
+    return check(history, true);
+  }
+
+  /** Returns a checker that calls a message lost only if a poll has read past its offset. */
+  @Override
+  public Checker withoutConvergence() {
+    return history -> check(history, false);
+  }
+
+  private static Verdict check(List<Operation> history, boolean isComplete) {
     boolean hasFinalPhase = history.reversed().stream().anyMatch(Operation::isFinal);
     AnomalyList anomalies =
         new AnomalyList(Arrays.stream(LogAnomaly.values()).map(kind -> kind.type).toList());
@@ -55,7 +65,7 @@ public final class KafkaChecker implements Checker {
     long highest = -1;
     for (KeyLog log : read.logs()) {
       LogRules rules = new LogRules(log, anomalies);
-      rules.check(read, hasFinalPhase);
+      rules.check(read, isComplete, hasFinalPhase);
       unseen += log.messages.stream().filter(Message::isUnseen).count();
       sendSkips += rules.sendSkips();
       polled += log.batches.stream().mapToLong(batch -> batch.entries().size()).sum();

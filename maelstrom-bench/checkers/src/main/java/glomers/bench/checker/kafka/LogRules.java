@@ -65,14 +65,20 @@ final class LogRules {
     return sendSkips;
   }
 
-  void check(KafkaHistory history, boolean hasFinalPhase) {
+  /**
+   * Checks the log.
+   *
+   * @param isComplete false if the run is known to have ended before its final phase
+   * @param hasFinalPhase whether the history has final polls
+   */
+  void check(KafkaHistory history, boolean isComplete, boolean hasFinalPhase) {
     checkUnique(LogAnomaly.INCONSISTENT_OFFSETS, Entry::offset, entry -> entry.message().value);
     checkUnique(LogAnomaly.DUPLICATE, entry -> entry.message().value, Entry::offset);
     for (Message message : log.messages) {
       message.earliestReader.ifPresent(reader -> checkSent(message, reader));
     }
     checkVanished();
-    checkLost(hasFinalPhase);
+    checkLost(isComplete, hasFinalPhase);
     log.batches.forEach(this::checkBatch);
     passers.forEach(this::checkAppearance);
     log.assignments.forEach(this::checkCommitted);
@@ -148,7 +154,7 @@ final class LogRules {
    * Checks for lost messages. A duplicated message counts only at its lowest offset, so that one
    * bug is not reported twice.
    */
-  private void checkLost(boolean hasFinalPhase) {
+  private void checkLost(boolean isComplete, boolean hasFinalPhase) {
     Optional<Message> highest =
         log.messages.stream()
             .filter(message -> message.earliestReader.isPresent())
@@ -160,13 +166,19 @@ final class LogRules {
       }
       Operation send = message.send.orElseThrow();
       long offset = message.acknowledged.getAsLong();
-      if (offset <= passed) {
+      if (offset <= passed && (isComplete || batchesOver(offset).findAny().isPresent())) {
         Operation reader = highest.get().earliestReader.orElseThrow();
         anomalies.add(LogAnomaly.LOST_WRITE.type, send, () -> lostWrite(message, passed, reader));
       } else if (hasFinalPhase) {
         anomalies.add(LogAnomaly.UNSEEN.type, send, () -> unseen(message));
       }
     }
+  }
+
+  /** Returns the batches whose range covers an offset. */
+  private Stream<Batch> batchesOver(long offset) {
+    return log.batches.stream()
+        .filter(batch -> batch.start() <= offset && offset <= batch.highest());
   }
 
   /** Describes an unseen message, and the first poll that returned another one at its offset. */
@@ -199,11 +211,7 @@ final class LogRules {
             Locale.ROOT, LogAnomaly.LOST_WRITE.words, message.value, offset, highestPolled);
     List<Operation> operations = new ArrayList<>(List.of(message.send.orElseThrow(), reader));
     Operation first =
-        log.batches.stream()
-            .filter(batch -> batch.start() <= offset && offset <= batch.highest())
-            .reduce(LogRules::firstToEnd)
-            .map(Batch::poll)
-            .orElse(reader);
+        batchesOver(offset).reduce(LogRules::firstToEnd).map(Batch::poll).orElse(reader);
     if (first.completedNanos() < reader.completedNanos()) {
       words +=
           String.format(

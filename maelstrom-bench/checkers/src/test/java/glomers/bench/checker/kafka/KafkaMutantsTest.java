@@ -3,11 +3,13 @@ package glomers.bench.checker.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Checker;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +56,18 @@ class KafkaMutantsTest {
         .extracting(Anomaly::kind)
         .containsExactlyInAnyOrderElementsOf(expected.stream().map(each -> each.type).toList());
     shown.add(kind);
+  }
+
+  @Test
+  void a_run_that_ends_early_loses_a_message_only_if_a_poll_reads_past_it() {
+    Checker checker = new KafkaChecker().withoutConvergence();
+    String sends = "0-1 p1 send k a -> 0\n1-2 p1 send k b -> 1\n";
+
+    assertThat(checker.check(HistoryText.parse(sends + "2-3 p2 poll k@1 -> k:1=b")).anomalies())
+        .isEmpty();
+    assertThat(checker.check(HistoryText.parse(sends + "2-3 p2 poll k@0 -> k:1=b")).anomalies())
+        .extracting(Anomaly::type)
+        .contains("lost-write");
   }
 
   @AfterAll
