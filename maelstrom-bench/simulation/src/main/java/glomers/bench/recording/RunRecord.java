@@ -251,6 +251,15 @@ public record RunRecord(
     return !faults.isEmpty() || network.hasDrops();
   }
 
+  /** Returns false for an imported history, which does not record its faults. */
+  @JsonIgnore
+  public boolean isKnownToBeFaultFree() {
+    return !isDisturbed()
+        && network.all().sendCount() > 0
+        && network.duplicates() + network.retries() == 0
+        && options.load().patienceSeconds().isEmpty();
+  }
+
   /** Returns whether the processors were saturated, which can delay nodes that are processes. */
   public boolean wasMachineBusy() {
     return timing.busyPart.orElse(0) >= MachineLoad.BUSY;

@@ -148,7 +148,7 @@ public final class RunChecker {
     Deaths excuses = excuses(options, run.timing().memoryLosses());
     Checker ofWorkload = isBrief ? workload.briefChecker(excuses) : workload.checker(excuses);
     check("workload", hasFinalPhase() ? ofWorkload : ofWorkload.withoutConvergence());
-    if (isKnownToBeFaultFree()) {
+    if (run.isKnownToBeFaultFree()) {
       workload.faultFreeChecker().ifPresent(checker -> check("fault-free", checker));
     }
 
@@ -178,15 +178,6 @@ public final class RunChecker {
 
   private boolean isTruncated() {
     return run.timing().length() != RunRecord.Length.COMPLETE;
-  }
-
-  /** Returns false for an imported history, which does not record its faults. */
-  private boolean isKnownToBeFaultFree() {
-    Traffic network = run.network();
-    return !run.isDisturbed()
-        && network.all().sendCount() > 0
-        && network.duplicates() + network.retries() == 0
-        && options.load().patienceSeconds().isEmpty();
   }
 
   /**
@@ -405,7 +396,7 @@ public final class RunChecker {
             showsInput ? " " + JsonSummary.brief(operation.input()) : "",
             request.node(),
             Seconds.of(request.sentNanos()),
-            isKnownToBeFaultFree()
+            run.isKnownToBeFaultFree()
                 ? "timed out without a reply, in a run without faults"
                 : "still had no reply at the end of the run");
     diagnostics.add(Diagnostic.warning(Diagnostic.NO_REPLY, description));
