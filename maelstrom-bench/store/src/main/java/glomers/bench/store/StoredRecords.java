@@ -14,12 +14,15 @@ import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.recording.RunRecord.Violation;
 import glomers.bench.recording.Unanswered;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -90,7 +93,17 @@ final class StoredRecords {
     ObjectNode json =
         isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
+    boolean hasUnanswered = json.has("unanswered");
     upgrade(json, run);
+    RunRecord record = withFiles(json, run);
+    // Without faults, a timeout shows that a request was not answered in time.
+    return !hasUnanswered && record.isKnownToBeFaultFree()
+        ? withFiles(json.set("unanswered", Json.tree(firstTimeout(run))), run)
+        : record;
+  }
+
+  /** Converts a record, and adds the components that have their own files. */
+  private static RunRecord withFiles(ObjectNode json, StoredRun run) {
     RunRecord record = Json.convert(json, RunRecord.class);
     return record
         .withOrigins(run.origins(), record.finalState().blockedThreads())
@@ -100,8 +113,10 @@ final class StoredRecords {
   /** Adds the components that earlier releases did not record. */
   private static void upgrade(ObjectNode record, StoredRun run) {
     record.putIfAbsent("origins", Json.tree(Origins.NONE));
-    record.putIfAbsent("unanswered", Json.tree(firstTimeout(run)));
-    record.putIfAbsent("length", Json.tree(RunRecord.Length.COMPLETE));
+    record.putIfAbsent("unanswered", Json.tree(Unanswered.NONE));
+    if (!record.has("length")) {
+      record.set("length", Json.tree(lengthOfPlan(run.folder())));
+    }
     record.withObjectProperty("logs").putIfAbsent("races", record.arrayNode());
     for (JsonNode threads : record.withObjectProperty("blockedThreads")) {
       threads.forEach(
@@ -109,14 +124,22 @@ final class StoredRecords {
     }
   }
 
-  /** Returns the first timeout, unless a fault may explain it. */
+  /** Returns the length that a run's plan records. A run without a readable plan is complete. */
+  private static RunRecord.Length lengthOfPlan(RunFolder folder) {
+    try {
+      JsonNode plan = Json.parse(Files.readAllBytes(folder.path().resolve(RunFolder.PLAN)));
+      return plan.path("hasFinalPhase").asBoolean(true)
+          ? RunRecord.Length.COMPLETE
+          : RunRecord.Length.WITHOUT_FINAL_PHASE;
+    } catch (IOException | JacksonException _) {
+      return RunRecord.Length.COMPLETE;
+    }
+  }
+
   private static Unanswered firstTimeout(StoredRun run) {
-    boolean isFaultFree =
-        run.faults().isEmpty()
-            && run.messages().stream().noneMatch(one -> one.isCopy() || one.fate().isMissed());
     return new Unanswered(
         run.history().stream()
-            .filter(one -> isFaultFree && one.errorKind() == Operation.ErrorKind.NO_ANSWER)
+            .filter(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)
             .findFirst()
             .map(one ->
                 new Unanswered.Request(one.index(), one.name(), one.node(), one.invokedNanos())),
@@ -129,7 +152,7 @@ final class StoredRecords {
         (ObjectNode)
             toJson(
                 RunRecord.ofEvents(options, run.history(), run.faults(), List.of(), run.failure()));
-    json.remove("unanswered");
+    json.remove(List.of("unanswered", "length"));
     json.put("omittedMessages", results.path("omitted-message-count").asLong(0));
     json.set(
         "logs",

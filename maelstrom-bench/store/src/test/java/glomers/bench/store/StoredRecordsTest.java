@@ -2,6 +2,8 @@ package glomers.bench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.CorrectNodes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.flag.Flags;
 import glomers.bench.json.Json;
@@ -9,13 +11,18 @@ import glomers.bench.junit.Seeds;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.RunSummary;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.RunVerdict;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -24,11 +31,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** A property test: a stored record has the same verdict as the live run. */
@@ -206,5 +216,45 @@ final class StoredRecordsTest {
                 .map(diagnostic -> PlainText.label(diagnostic.kind())))
         .flatMap(some -> some)
         .toList();
+  }
+
+  /** Stores a run as a release did that recorded neither its length nor its unanswered requests. */
+  private RunVerdict verdictOfEarlierRelease(CheckedRun live) throws IOException {
+    new RunReport("title", "command", true, live).write(RunFolder.at(folder));
+    StoredRun files = StoredRun.read(folder);
+    files.results().withObjectProperty(StoredRecords.KEY).remove(List.of("length", "unanswered"));
+    return RunChecker.check(files.record(files.options().orElseThrow()));
+  }
+
+  @Test
+  void an_earlier_run_without_a_final_phase_loses_no_value() throws IOException {
+    RunSpec test = BuggyNodes.test("broadcast", 3, "", CorrectNodes::gossipsEverySecond);
+    Plan plan = CheckedRun.recorded(test).record().plan().orElseThrow().withoutFinalPhase();
+    CheckedRun live = CheckedRun.recorded(RunSpec.of(plan, test.program()));
+
+    assertThat(verdictOfEarlierRelease(live).anomalyCounts()).as("no plan").containsKey("lost");
+    Files.writeString(folder.resolve(RunFolder.PLAN), PlanFile.write(plan));
+    assertThat(verdictOfEarlierRelease(live).anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--rate 10, true", "--patience 1, false"})
+  void a_timeout_of_an_earlier_run_is_a_hang_only_without_faults(String options, boolean isHang)
+      throws IOException {
+    Consumer<SmallNode> ignoresOne =
+        node -> {
+          CorrectNodes.gossipsEverySecond(node);
+          Consumer<SmallNode.Incoming> broadcast = node.handler("broadcast");
+          node.on(
+              "broadcast",
+              request -> {
+                if (request.get("message").asInt() != 1) {
+                  broadcast.accept(request);
+                }
+              });
+        };
+    CheckedRun live = CheckedRun.recorded(BuggyNodes.test("broadcast", 3, options, ignoresOne));
+
+    assertThat(verdictOfEarlierRelease(live).warnings().containsKey("no-reply")).isEqualTo(isHang);
   }
 }
