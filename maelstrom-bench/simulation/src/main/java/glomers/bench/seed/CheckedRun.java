@@ -135,6 +135,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
       // Only a replay records which handlers wait. A failure gets that replay when it is reported.
       if (record.messages().isEmpty() && record.isRepeatable()) {
         record = replayed(spec, record).record();
+        verdict = RunChecker.check(record); // the replay may have differed
       }
       record = OriginReplay.addOrigins(record, spec);
       return new CheckedRun(record, Explainer.explained(verdict, record));
