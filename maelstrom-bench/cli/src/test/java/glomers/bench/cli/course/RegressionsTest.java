@@ -117,12 +117,16 @@ final class RegressionsTest {
             List.of(CorrectNodes::gossipsEverySecond)),
         new Lesson(
             "4", CounterProgram::main, List.of("sum"), List.of(CorrectNodes::countsEverySecond)),
-        new Lesson("5b", KafkaProgram::main, List.of("list"), List.of()),
+        new Lesson(
+            "5b",
+            KafkaProgram::main,
+            List.of("list"),
+            List.of(CorrectNodes::copiesLogsEverySecond)),
         new Lesson(
             "6c",
             TxnProgram::main,
             List.of("one-node", "last-writer", "read-uncommitted"),
-            List.of()));
+            List.of(CorrectNodes::sharesRegistersEverySecond)));
   }
 
   @ParameterizedTest
