@@ -153,6 +153,7 @@ public final class ActiveRun {
     loop.busyPart(); // starts the utilization measurement
     observer.starts(this);
     loop.post(() -> cluster.start(this::begin));
+    long nowNanos;
     Optional<Plan> plan;
     Map<String, String> exceptions;
     Map<String, List<BlockedThread>> blockedThreads;
@@ -166,6 +167,7 @@ public final class ActiveRun {
       if (failure.isPresent()) {
         open.forEach((index, operation) -> operations.set(index, operation.get()));
       }
+      nowNanos = loop.nowNanos(); // the time that processes take to stop is no part of the run
       // A traced JVM runs on to print its threads, and those decisions are no part of the plan.
       plan = isRecorded ? Optional.of(plan()) : spec.plan();
       exceptions = cluster.ask(ServerNode::exception);
@@ -176,7 +178,6 @@ public final class ActiveRun {
     } finally {
       cluster.stop();
     }
-    long nowNanos = loop.nowNanos();
     long beganNanos = Math.min(startNanos, nowNanos);
     return new RunRecord(
         options,
@@ -193,7 +194,8 @@ public final class ActiveRun {
             nemesis.sides(),
             List.copyOf(cluster.memoryLosses),
             length()),
-        new RunRecord.FinalState(waiting, exceptions, blockedThreads, unresolved, unanswered()),
+        new RunRecord.FinalState(
+            waiting, exceptions, blockedThreads, unresolved, unanswered(nowNanos)),
         failure,
         plan,
         cluster.logs(beganNanos),
@@ -202,9 +204,9 @@ public final class ActiveRun {
   }
 
   /** Returns what still waits for a reply, unless a fault or an abort may be the reason. */
-  private Unanswered unanswered() {
+  private Unanswered unanswered(long nowNanos) {
     boolean hasSettled =
-        loop.nowNanos() >= settledNanos
+        nowNanos >= settledNanos
             || nemesis.events().isEmpty() && !network.statistics().toTraffic().hasDrops();
     return hasSettled && failure.isEmpty()
         ? new Unanswered(

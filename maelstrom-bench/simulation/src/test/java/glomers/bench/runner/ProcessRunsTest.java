@@ -6,6 +6,8 @@ import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.network.Packet;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
@@ -424,5 +427,35 @@ final class ProcessRunsTest {
     assertThat(finished.getFirst().summary().validity()).isEqualTo(validityAlone);
     assertThat(result.failures().getFirst().scheduled().series()).isSameAs(stages.get(1));
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void the_time_that_a_node_takes_to_exit_is_no_part_of_its_run() {
+    long exitNanos = TimeUnit.HOURS.toNanos(1);
+    ProgramSource slowToExit =
+        _ ->
+            world ->
+                new Guest() {
+                  @Override
+                  public void receive(Packet packet) {}
+
+                  @Override
+                  public void runTimers() {}
+
+                  @Override
+                  public long nextTimerNanos() {
+                    return Long.MAX_VALUE;
+                  }
+
+                  @Override
+                  public void end() {
+                    world.loop().after(exitNanos, world.loop()::stop);
+                    world.loop().run();
+                  }
+                };
+
+    RunRecord run = test(slowToExit, IDLE, TestOptions.defaults("echo", 1)).run(RunObserver.NONE);
+
+    assertThat(run.timing().elapsedNanos()).isPositive().isLessThan(exitNanos);
   }
 }
