@@ -92,4 +92,12 @@ final class FairPlansTest {
     assertPasses(Runs.summary(test("broadcast", 2, options, correct)));
     assertPasses(replay(shrunk(options, BuggyNodes::returnsDuplicates), correct));
   }
+
+  @Test
+  void an_anomaly_that_cannot_be_shrunk_does_not_hide_one_that_can() {
+    Plan plan = shrunk(LOAD + " --availability total", neverReady(NO_REPLY));
+
+    assertThat(plan.operations()).hasSize(1);
+    assertThat(replay(plan, neverReady(NO_REPLY)).findings()).contains("unavailable");
+  }
 }
