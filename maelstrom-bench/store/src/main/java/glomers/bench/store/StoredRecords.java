@@ -9,6 +9,9 @@ import glomers.bench.network.Traffic;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.plan.PlanFormatException;
 import glomers.bench.recording.NodeLogs;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
@@ -22,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -127,11 +129,12 @@ final class StoredRecords {
   /** Returns the length that a run's plan records. A run without a readable plan is complete. */
   private static RunRecord.Length lengthOfPlan(RunFolder folder) {
     try {
-      JsonNode plan = Json.parse(Files.readAllBytes(folder.path().resolve(RunFolder.PLAN)));
-      return plan.path("hasFinalPhase").asBoolean(true)
-          ? RunRecord.Length.COMPLETE
-          : RunRecord.Length.WITHOUT_FINAL_PHASE;
-    } catch (IOException | JacksonException _) {
+      Plan plan = PlanFile.read(Files.readString(folder.path().resolve(RunFolder.PLAN)));
+      if (!plan.hasFinalPhase()) {
+        return RunRecord.Length.WITHOUT_FINAL_PHASE;
+      }
+      return plan.isTruncated() ? RunRecord.Length.TRUNCATED : RunRecord.Length.COMPLETE;
+    } catch (IOException | PlanFormatException _) {
       return RunRecord.Length.COMPLETE;
     }
   }
