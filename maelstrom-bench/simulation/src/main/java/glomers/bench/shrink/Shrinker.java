@@ -140,6 +140,11 @@ public final class Shrinker {
             new Shrinker(program, failed, symptom, startNanos, maxSeconds, progress).shrink());
   }
 
+  /** Returns whether a failed run has an anomaly that would indicate a bug in a smaller run too. */
+  public static boolean canShrink(CheckedRun failed) {
+    return Symptom.of(failed).isPresent();
+  }
+
   private Plan plan() {
     return attempts.plan();
   }

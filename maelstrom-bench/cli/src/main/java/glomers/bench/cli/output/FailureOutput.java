@@ -110,7 +110,9 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       int linesAbove,
       Supplier<List<String>> remarks,
       Future<?> reason) {
-    if (failure.canShrink() && !failure.spec().isSimulated()) {
+    if (!failure.spec().isSimulated()
+        && failure.canShrink()
+        && Shrinker.canShrink(failure.run().orElseThrow())) {
       terminal.progress(
           "  shrinking with processes, which can take over a minute; --no-shrink skips it");
     }

@@ -75,7 +75,9 @@ public final class ShrinkCommand extends Subcommand {
 
     if (!isShrunk) {
       print(
-          "There is nothing to shrink: this run does not fail with this program, or a correct node could also fail a smaller run.");
+          result.failures().isEmpty()
+              ? "There is nothing to shrink: this run does not fail with this program."
+              : "This failure cannot be shrunk. Read its report, or replay its plan with test --plan.");
     }
     return isShrunk ? 0 : 1;
   }

@@ -37,6 +37,7 @@ import glomers.bench.runner.Ruling;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.CheckedRun;
+import glomers.bench.shrink.Shrinker;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.terminal.CommandText;
@@ -226,7 +227,8 @@ public final class TestCommand extends Subcommand {
         files.add("  history hash  " + historyHash);
       } else if (path.isPresent()
           && verdict.validity() == Validity.INVALID
-          && flags.shrinkSeconds(Clock.REAL).isEmpty()) {
+          && flags.shrinkSeconds(Clock.REAL).isEmpty()
+          && Shrinker.canShrink(run)) {
         files.add(
             "  shrink        "
                 + CommandText.of("shrink", path.get().toString(), "--bin", flags.bin.toString()));
