@@ -2,6 +2,7 @@ package glomers.bench.shrink;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
+import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -261,13 +263,28 @@ sealed class Attempts permits ProcessAttempts {
    */
   Validity verdictOf(Plan plan, long endNanos) {
     return run(RunSpec.of(plan, program), false, RunObserver.NONE, endNanos)
-        .map(Attempts::validityOfControl)
+        .map(this::validityOfControl)
         .orElse(Validity.UNKNOWN);
   }
 
-  /** A control in which a request still hangs has only hidden the failure from the checkers. */
-  static Validity validityOfControl(CheckedRun control) {
-    return control.record().hasHungRequest() ? Validity.INVALID : control.verdict().validity();
+  /**
+   * A control has only hidden the failure from the checkers if a request still hangs, or if the
+   * nodes refuse every operation of a function that succeeded in the failing run.
+   */
+  Validity validityOfControl(CheckedRun control) {
+    Set<String> refused = functions(best, Operation::isOk);
+    refused.retainAll(functions(control, one -> one.errorKind() == Operation.ErrorKind.REFUSED));
+    refused.removeAll(functions(control, Operation::isOk));
+    return control.record().hasHungRequest() || !refused.isEmpty()
+        ? Validity.INVALID
+        : control.verdict().validity();
+  }
+
+  private static Set<String> functions(CheckedRun run, Predicate<Operation> isSelected) {
+    return run.record().history().stream()
+        .filter(isSelected)
+        .map(Operation::function)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Returns a run's record with its messages. Reruns the test if they were not recorded. */

@@ -275,8 +275,7 @@ final class ProcessAttempts extends Attempts {
       runs.add(run);
     }
     if (runs.size() == candidate.runs()) {
-      verdicts.put(
-          candidate, Collections.max(runs.stream().map(Attempts::validityOfControl).toList()));
+      verdicts.put(candidate, Collections.max(runs.stream().map(this::validityOfControl).toList()));
     }
     return runs;
   }

@@ -10,10 +10,13 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.RunSummary;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that a node which is slow to become ready passes the plans of other nodes' failures. */
 final class FairPlansTest {
@@ -33,12 +36,16 @@ final class FairPlansTest {
             if (node.millis() - startMillis >= millis) {
               broadcast.accept(request);
             } else if (code != NO_REPLY) {
-              node.send(
-                  request.src,
-                  SmallNode.body("error", "code", code).set("in_reply_to", request.get("msg_id")));
+              refuse(node, request, code);
             }
           });
     };
+  }
+
+  private static void refuse(SmallNode node, SmallNode.Incoming request, int code) {
+    node.send(
+        request.src,
+        SmallNode.body("error", "code", code).set("in_reply_to", request.get("msg_id")));
   }
 
   private static Consumer<SmallNode> neverReady(int code) {
@@ -99,5 +106,29 @@ final class FairPlansTest {
 
     assertThat(plan.operations()).hasSize(1);
     assertThat(replay(plan, neverReady(NO_REPLY)).findings()).contains("unavailable");
+  }
+
+  @Test
+  void a_control_whose_requests_are_refused_confirms_no_cause() {
+    Consumer<SmallNode> repeatsValuesUntilItsLeaseEnds =
+        node -> {
+          List<JsonNode> values = new ArrayList<>();
+          node.on("read", read -> read.reply("messages", values));
+          node.on(
+              "broadcast",
+              request -> {
+                values.addAll(List.of(request.get("message"), request.get("message")));
+                request.reply();
+              });
+          node.after(3_000, () -> node.on("broadcast", request -> refuse(node, request, 11)));
+        };
+
+    Shrunk shrunk =
+        Runs.shrink(test("broadcast", 1, LOAD, repeatsValuesUntilItsLeaseEnds), Integer.MAX_VALUE)
+            .orElseThrow();
+
+    assertThat(BuggyNodes.screen(shrunk.run()))
+        .contains("duplicated")
+        .doesNotContain("the same run passes");
   }
 }
