@@ -4,6 +4,8 @@ import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
@@ -45,8 +47,9 @@ import java.util.function.Function;
  *   <li>The final phase is removed only if the failure does not need it. A plan without it never
  *       fails because the nodes have not converged, so no value counts as {@code lost}.
  *   <li>A correct node may refuse the few requests of a tiny run. A missed fraction of availability
- *       is therefore not shrunk, and {@code never-ok} is shrunk only if the run has a recovery
- *       deadline, or the node {@linkplain WrongReplies#isRejection rejected} the request.
+ *       is therefore not shrunk. Unless the node {@linkplain WrongReplies#isRejection rejected} the
+ *       request, {@code never-ok} needs a recovery deadline, which only a simulation can be given
+ *       afterwards.
  *   <li>A failure before the clients start is not shrunk.
  *   <li>All simulated failures share one time limit, and the experiments that find the cause may
  *       take another quarter of that time.
@@ -135,9 +138,29 @@ public final class Shrinker {
       long startNanos,
       int maxSeconds,
       Progress progress) {
-    return Symptom.of(failed)
+    CheckedRun start = withRecoveryDeadline(failed, program).orElse(failed);
+    return Symptom.of(start)
         .map(symptom ->
-            new Shrinker(program, failed, symptom, startNanos, maxSeconds, progress).shrink());
+            new Shrinker(program, start, symptom, startNanos, maxSeconds, progress).shrink());
+  }
+
+  /**
+   * Repeats a simulation that failed with {@code never-ok}, and lets the clients retry for as long
+   * as the test took. A smaller run then still gives a correct node the time to become ready.
+   */
+  private static Optional<CheckedRun> withRecoveryDeadline(
+      CheckedRun failed, ProgramSource program) {
+    if (program.clock() != Clock.VIRTUAL || canShrink(failed) || !Symptom.isNeverOk(failed)) {
+      return Optional.empty();
+    }
+    Plan plan = failed.record().plan().orElseThrow();
+    TestOptions.Load load = plan.options().load();
+    TestOptions options =
+        Settings.NONE
+            .with(Setting.RECOVERY_DEADLINE, load.timeLimitSeconds() + load.recoverySeconds())
+            .applyTo(plan.options());
+    RunSpec retrying = RunSpec.of(plan.withOptions(options).withFinalPhase(), program);
+    return Optional.of(CheckedRun.recorded(retrying)).filter(Symptom::isNeverOk);
   }
 
   /** Returns whether a failed run has an anomaly that would indicate a bug in a smaller run too. */

@@ -26,18 +26,28 @@ import java.util.OptionalLong;
 record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
 
   /**
-   * Returns a run's symptom; empty if the run did not fail, or if a correct node could show each of
-   * its anomalies in a smaller run too. The run's messages must have been recorded.
+   * Returns a run's symptom; empty if the run did not fail, or if a correct node could also fail a
+   * smaller run in the same way. The run's messages must have been recorded.
    */
   static Optional<Symptom> of(CheckedRun run) {
-    boolean countsAll = run.verdict().rules() == RuleSet.ALL;
-    return anomalies(run).stream()
-        .filter(anomaly -> countsAll || anomaly.rule() != Rule.OURS)
+    return decisive(run)
         .filter(anomaly -> survivesShrinking(anomaly, run.record()))
-        .findFirst()
         .map(anomaly ->
             new Symptom(
                 anomaly.kind(), variant(anomaly, run), endNanos(anomaly, run.record()).isEmpty()));
+  }
+
+  /** Returns whether a run failed first of all because some function never succeeded. */
+  static boolean isNeverOk(CheckedRun run) {
+    return decisive(run).filter(anomaly -> anomaly.type().equals("never-ok")).isPresent();
+  }
+
+  /** Returns the first anomaly that breaks the rules under which a run was checked. */
+  private static Optional<Anomaly> decisive(CheckedRun run) {
+    boolean countsAll = run.verdict().rules() == RuleSet.ALL;
+    return anomalies(run).stream()
+        .filter(anomaly -> countsAll || anomaly.rule() != Rule.OURS)
+        .findFirst();
   }
 
   /**

@@ -233,7 +233,7 @@ public final class PlantedBugsTest {
                 "a request of a type that no node handles",
                 "unique-ids --time-limit 8 --availability total --nemesis partition",
                 node -> node.on("generate", _ -> {}))
-            .says("generate  6 sent: 6 without a reply")
+            .says("generate  3 sent (2 of them to probe recovery): 3 without a reply")
             .not("lock"),
         bug(
                 "a reply without in_reply_to",
@@ -258,7 +258,7 @@ public final class PlantedBugsTest {
                                 message.get("echo"),
                                 "in_reply_to",
                                 message.get("msg_id"))))
-            .says("to n0 at 0 s, but the request had come from c1")
+            .says("to n0 at 0 s, but the request had come from c2")
             .not("lock"),
         bug(
                 "a reply to init that goes to another node",
@@ -907,8 +907,8 @@ public final class PlantedBugsTest {
                                 message.get("txn").valueStream().map(one -> one.path(1)).toList(),
                                 () -> message.reply("txn", message.get("txn")))))
             .says(
-                "n0 sent “cas key=\"lock 1\" from=free to=taken”",
-                "Then 50 cas requests of n0 on that key failed",
+                "n1 sent “cas key=\"lock 9\" from=free to=taken”",
+                "Then 287 cas requests of n1 on that key failed",
                 "with no write in between"),
         bug(
                 "transactions that are not replicated",
@@ -976,7 +976,7 @@ public final class PlantedBugsTest {
                           node.on("read", _ -> {});
                         }))
             .says(
-                "n0 received “add 1” from c2 at 0 s, and sent no matching reply",
+                "n0 fell silent: it sent its last message at 0 s",
                 "n0 → seq-kv  read sum → error 20"));
   }
 

@@ -66,15 +66,12 @@ final class FairPlansTest {
 
   @ParameterizedTest
   @ValueSource(ints = {NO_REPLY, 0, 11, 13})
-  void a_failure_that_a_delay_could_explain_is_shrunk_only_with_a_recovery_deadline(int code) {
-    String options = LOAD + " --exceptions warn";
-    RunSpec whole = test("broadcast", 2, options, neverReady(code));
-    assertThat(Runs.summary(whole).findings()).contains("never-ok");
-    assertThat(Runs.shrink(whole, Integer.MAX_VALUE)).isEmpty();
+  void a_failure_that_a_delay_could_explain_is_shrunk_under_a_recovery_deadline(int code) {
+    Plan plan = shrunk(LOAD + " --exceptions warn", neverReady(code));
 
-    Plan plan = shrunk(options + " --recovery-deadline 10", neverReady(code));
+    assertThat(plan.operations()).hasSizeLessThanOrEqualTo(1);
     assertThat(replay(plan, neverReady(code)).findings()).contains("never-ok");
-    assertPasses(replay(plan, readyAfter(2_000, code)));
+    assertPasses(replay(plan, readyAfter(15_000, code)));
   }
 
   @ParameterizedTest
@@ -98,14 +95,6 @@ final class FairPlansTest {
     Consumer<SmallNode> correct = readyAfter(2_000, 11);
     assertPasses(Runs.summary(test("broadcast", 2, options, correct)));
     assertPasses(replay(shrunk(options, BuggyNodes::returnsDuplicates), correct));
-  }
-
-  @Test
-  void an_anomaly_that_cannot_be_shrunk_does_not_hide_one_that_can() {
-    Plan plan = shrunk(LOAD + " --availability total", neverReady(NO_REPLY));
-
-    assertThat(plan.operations()).hasSize(1);
-    assertThat(replay(plan, neverReady(NO_REPLY)).findings()).contains("unavailable");
   }
 
   @Test

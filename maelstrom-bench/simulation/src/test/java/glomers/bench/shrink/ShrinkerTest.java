@@ -448,7 +448,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  void a_run_is_not_shrunk_if_a_correct_node_could_also_refuse_every_request() {
+  void refusals_are_shrunk_only_if_the_run_can_be_given_a_recovery_deadline() {
     ProgramSource refuser =
         SmallNode.program(node ->
             List.of("read", "write", "cas")
@@ -466,7 +466,10 @@ final class ShrinkerTest {
             refuser,
             List.of());
     assertThat(CheckedRun.recorded(test).verdict().anomalyCounts()).containsKey("never-ok");
-    assertThat(Runs.shrink(test, MAX_SECONDS)).isEmpty();
+    assertThat(shrunk(test).plan().options().load().recoveryDeadlineSeconds()).hasValue(15);
+    var processes = new ImitatedProcesses(refuser, 0, false);
+    assertThat(Runs.shrink(new RunSpec(test.options(), processes, List.of()), MAX_SECONDS))
+        .isEmpty();
   }
 
   @Test
