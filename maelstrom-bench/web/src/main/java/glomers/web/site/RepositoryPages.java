@@ -54,14 +54,16 @@ final class RepositoryPages {
     return address(file);
   }
 
-  /** Adds the file that has this address, if the repository contains such a file. */
+  /** Adds the file or folder that has this address, if the repository contains one. */
   void publishFileAt(String address) {
     String path = address.replaceFirst("\\.html$", "");
-    Stream.of(path, "." + path, path + ".md", path.replaceFirst("index$", "README.md"))
+    String readme = path.replaceFirst("index$", "README.md");
+    Stream.of(path, "." + path, path + ".md", readme, path.replaceFirst("/index$", ""))
         .map(repository::resolve)
-        .filter(file -> Files.isRegularFile(file) && isPublishable(file))
+        .filter(file -> Files.exists(file) && isPublishable(file))
         .filter(file -> address(file).equals(address))
-        .forEach(this::publish);
+        .findFirst()
+        .ifPresent(this::publish);
   }
 
   /**

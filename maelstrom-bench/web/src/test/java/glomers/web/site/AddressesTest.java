@@ -47,6 +47,14 @@ final class AddressesTest {
   }
 
   @Test
+  void a_released_folder_keeps_its_listing_although_no_page_links_to_it() {
+    assumeSite();
+    assertThat(SITE.resolve("maelstrom-core/codecs/src/main/index.html"))
+        .content()
+        .contains("maelstrom-core/codecs/src/main/java/index.html");
+  }
+
+  @Test
   void every_moved_section_leads_to_a_heading_and_hides_none() throws IOException {
     assumeSite();
     Redirects redirects =
