@@ -3,6 +3,8 @@ package glomers.bench.shrink;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
@@ -13,6 +15,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk.Extent;
@@ -160,10 +163,19 @@ public final class Shrinker {
             .with(Setting.RECOVERY_DEADLINE, load.timeLimitSeconds() + load.recoverySeconds())
             .applyTo(plan.options());
     RunSpec retrying = RunSpec.of(plan.withOptions(options).withFinalPhase(), program);
-    return Optional.of(CheckedRun.recorded(retrying)).filter(Symptom::isNeverOk);
+    try {
+      RunRecord record = retrying.record(RunObserver.NONE, new MessageJournal());
+      return Optional.of(new CheckedRun(record, RunChecker.check(record)))
+          .filter(Symptom::isNeverOk);
+    } catch (Guest.Unsupported _) {
+      return Optional.empty(); // the refusal of a longer run must not replace the verdict
+    }
   }
 
-  /** Returns whether a failed run has an anomaly that would indicate a bug in a smaller run too. */
+  /**
+   * Returns whether a failed run has an anomaly that would indicate a bug in a smaller run too. If
+   * not, a simulation may still be shrunk under a recovery deadline.
+   */
   public static boolean canShrink(CheckedRun failed) {
     return Symptom.of(failed).isPresent();
   }
