@@ -64,7 +64,8 @@ final class JavaHabitsTest {
         "new Semaphore(0).acquireUninterruptibly();",
         "new LinkedBlockingQueue<>().take();",
         "synchronized (this) { wait(); }",
-        "for (long end = System.nanoTime() + 20_000_000_000L; System.nanoTime() < end; ) {}",
+        // Polling through the whole time limit would race with the watchdog, which uses real time.
+        "Thread.sleep(9_990); for (long end = System.nanoTime() + 20_000_000_000L; System.nanoTime() < end; ) {}",
         "var lock = new StampedLock(); lock.readLock(); lock.writeLock();",
         "while (true) { Thread.sleep(100); }",
         "try { new CompletableFuture<>().join(); } catch (Throwable ignored) {}"
