@@ -23,9 +23,8 @@ import java.util.concurrent.CancellationException;
  * Replays a failed run to record the origins of its messages. Recording slows the nodes down, so no
  * other run does it. The origins count only if the replay has the same messages at the same times.
  *
- * <p>A valid run in which a request hangs is also replayed, except in searches and sweeps. A loop
- * that only waits for more input does not count as a waiting handler. The record depends on the
- * program:
+ * <p>The first valid run in which a request hangs is also replayed, except in sweeps. A loop that
+ * only waits for more input does not count as a waiting handler. The record depends on the program:
  *
  * <ul>
  *   <li>Go sources, Python, JavaScript and TypeScript: the sender's line, the handled message or

@@ -8,10 +8,12 @@ import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Ending;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.ClusterPool;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedPool;
+import glomers.bench.verdict.Diagnostic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -228,7 +230,7 @@ public final class Runner {
       listener.overruled(run, ruling);
     }
     if (ruling instanceof Ruling.Accept(RunSummary summary)) {
-      add(run.accepting(summary));
+      add(withWaitingHandlers(run.accepting(summary)));
       return true;
     }
     repeated.add(run.with(run.summary(), Optional.empty())); // its events may be large
@@ -244,6 +246,20 @@ public final class Runner {
     // One cluster of nodes that exceed the budget already uses all cores.
     isOneAtATime |= ruling == Ruling.Repeat.ALONE || run.ending() == Ending.OVER_BUDGET;
     return false;
+  }
+
+  /**
+   * Adds to a {@code no-reply} warning where the node waits. That takes a replay, so it is done
+   * only for the run whose warning is shown.
+   */
+  private RunAttempt withWaitingHandlers(RunAttempt attempt) {
+    if (policy.detail() == Detail.BRIEF
+        || !tally.wouldShow(Diagnostic.NO_REPLY, attempt.summary())
+        || attempt.run().isEmpty()) {
+      return attempt;
+    }
+    CheckedRun located = attempt.run().get().withWaitingHandlers(attempt.scheduled().spec());
+    return attempt.with(RunSummary.of(located), Optional.of(located));
   }
 
   private AllowedRuntimes allowedRuntimes(ScheduledRun scheduled) {

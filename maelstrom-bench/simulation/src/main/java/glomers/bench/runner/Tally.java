@@ -96,6 +96,12 @@ public final class Tally {
         });
   }
 
+  /** Returns whether a run has a type of warning, and would become the example that is shown. */
+  boolean wouldShow(String warning, RunSummary summary) {
+    return summary.details().filter(details -> details.warnings().containsKey(warning)).isPresent()
+        && (!warnings.containsKey(warning) || summary.seed() < warnings.get(warning).seed);
+  }
+
   private void add(long seed, LoggedExceptions more) {
     boolean isFirst = seed < firstSeedWithExceptions;
     exceptions =

@@ -18,7 +18,6 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.SmallMachine;
-import glomers.bench.verdict.Validity;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -80,6 +79,22 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
   }
 
   /**
+   * Returns this valid run with the lines at which its handlers wait, which only a replay records.
+   * If the replay cannot be completed, the run is returned as it is.
+   */
+  public CheckedRun withWaitingHandlers(RunSpec spec) {
+    try {
+      RunRecord recorded =
+          record.messages().isEmpty() && record.isRepeatable()
+              ? replayed(spec, record).record()
+              : record;
+      return check(OriginReplay.addOrigins(recorded, spec), _ -> {});
+    } catch (Guest.Unsupported | CancellationException _) {
+      return this;
+    }
+  }
+
+  /**
    * Simulates a failed test again with its messages and its plan, and explains it. If the replay
    * differs, it explains nothing: the result is then the original run, marked as not repeatable.
    */
@@ -130,15 +145,6 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
       return replayed(spec, record);
-    }
-    if (!isBrief && record.hasHungRequest() && verdict.validity() == Validity.VALID) {
-      // Only a replay records which handlers wait. A failure gets that replay when it is reported.
-      if (record.messages().isEmpty() && record.isRepeatable()) {
-        record = replayed(spec, record).record();
-        verdict = RunChecker.check(record); // the replay may have differed
-      }
-      record = OriginReplay.addOrigins(record, spec);
-      return new CheckedRun(record, Explainer.explained(verdict, record));
     }
     boolean isExplained = detail == Detail.FULL || record.isRunaway();
     return new CheckedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);

@@ -1,5 +1,11 @@
 package glomers.bench.run;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Series;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Tally;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -204,5 +210,31 @@ final class UnansweredTest {
     assertThat(screen(shrunk.run())).doesNotContain("the same run passes", "no node has it");
     assertThat(Runs.summary(RunSpec.of(shrunk.plan(), SmallNode.program(gossiping))).isValid())
         .isTrue();
+  }
+
+  @Test
+  void a_check_replays_only_the_hang_that_it_shows() {
+    var starts = new AtomicInteger();
+    RunSpec test =
+        test(
+            "broadcast",
+            3,
+            LOAD,
+            node -> {
+              starts.incrementAndGet();
+              CorrectNodes.gossipsEverySecond(node);
+              Consumer<SmallNode.Incoming> read = node.handler("read");
+              node.on("read", _ -> node.on("read", read));
+            });
+
+    Tally tally =
+        Runner.run(
+                List.of(Series.ofSeeds("seeds", test, 10, Limits.NONE)),
+                Policy.CHECK,
+                Runner.Listener.NONE)
+            .tally();
+
+    assertThat(tally.warnings()).singleElement().asString().contains("no-reply", "10 seeds");
+    assertThat(starts.get() / 3).as("simulations").isEqualTo(11);
   }
 }
