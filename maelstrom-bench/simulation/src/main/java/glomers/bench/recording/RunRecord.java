@@ -190,6 +190,17 @@ public record RunRecord(
   /** Returns a copy with the facts that a replay has recorded. */
   public RunRecord withOrigins(
       Origins otherOrigins, Map<String, List<BlockedThread>> otherThreads) {
+    return withReplayed(otherOrigins, otherThreads, finalState.unanswered);
+  }
+
+  public RunRecord withUnanswered(Unanswered other) {
+    return withReplayed(origins, finalState.blockedThreads, other);
+  }
+
+  private RunRecord withReplayed(
+      Origins otherOrigins,
+      Map<String, List<BlockedThread>> otherThreads,
+      Unanswered otherUnanswered) {
     return new RunRecord(
         options,
         history,
@@ -203,7 +214,7 @@ public record RunRecord(
             finalState.exceptions,
             otherThreads,
             finalState.unresolved,
-            finalState.unanswered),
+            otherUnanswered),
         failure,
         plan,
         logs,

@@ -339,7 +339,7 @@ public final class ActiveRun {
       network.statistics().endCounting();
     }
     endFaults();
-    settledNanos = loop.nowNanos() + workload.callTimeout().toNanos();
+    settledNanos = settledNanosFromNow();
     unansweredCalls = Optional.of(new UnansweredCalls(options.nodes(), settledNanos));
     network.observe(unansweredCalls.get());
     Runnable finish = () -> startFinalPhase(finalPhase, requiresRecovery);
@@ -349,6 +349,11 @@ public final class ActiveRun {
     } else {
       finish.run();
     }
+  }
+
+  /** Returns when the nodes will have had a client's timeout to catch up, if faults end now. */
+  long settledNanosFromNow() {
+    return loop.nowNanos() + workload.callTimeout().toNanos();
   }
 
   /** Performs the final reads after the recovery time, and ends the run. */

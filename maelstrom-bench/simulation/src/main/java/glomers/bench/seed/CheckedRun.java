@@ -11,6 +11,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.AcknowledgedReplay;
 import glomers.bench.run.ActiveRun;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
@@ -102,7 +103,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     RunRecord replay = spec.record(RunObserver.NONE, new MessageJournal());
     Optional<Difference> difference = Difference.between(original, replay);
     if (difference.isEmpty() && original.isRepeatable()) {
-      return check(replay, _ -> {});
+      return check(replay.withUnanswered(original.finalState().unanswered()), _ -> {});
     }
     RunRecord marked =
         original.isRepeatable()
@@ -133,6 +134,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
             ? new MessageJournal()
             : new MessageJournal(0);
     RunRecord record = isRecorded ? spec.record(observer, messages) : spec.run(observer, messages);
+    record = AcknowledgedReplay.confirmCall(record, spec);
     int operations = record.history().size();
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));

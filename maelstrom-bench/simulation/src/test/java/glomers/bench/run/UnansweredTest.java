@@ -1,11 +1,5 @@
 package glomers.bench.run;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import glomers.bench.runner.Policy;
-import glomers.bench.runner.Limits;
-import glomers.bench.runner.Series;
-import glomers.bench.runner.Runner;
-import glomers.bench.runner.Tally;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +8,12 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.CorrectNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
 import glomers.bench.runner.RunSummary;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.runner.Tally;
 import glomers.bench.shrink.Shrunk;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +183,38 @@ final class UnansweredTest {
         };
 
     assertThat(warnings("broadcast", options, numbered)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void numbered_gossip_in_many_pieces_is_not_shown(boolean crashesOnReplies) {
+    Consumer<JsonNode> onReply =
+        _ -> {
+          if (crashesOnReplies) {
+            throw new IllegalStateException("unknown message type");
+          }
+        };
+    Consumer<SmallNode> gossipsEachValue =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on("read", read -> read.reply("messages", values));
+          node.on("gossip", gossip -> values.add(gossip.get("value")));
+          node.on(
+              "broadcast",
+              request -> {
+                values.add(request.get("message"));
+                request.reply();
+              });
+          node.every(
+              1_000,
+              () -> {
+                for (JsonNode value : values) {
+                  node.others.forEach(peer -> node.ask(peer, onReply, "gossip", "value", value));
+                }
+              });
+        };
+
+    assertThat(warnings("broadcast", PARTITIONS, gossipsEachValue)).isEmpty();
   }
 
   @ParameterizedTest
