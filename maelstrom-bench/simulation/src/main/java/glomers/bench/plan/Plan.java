@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -90,12 +89,6 @@ public record Plan(
 
   public boolean hasFinalPhase() {
     return ending != Ending.MAIN_PHASE;
-  }
-
-  /** Returns whether the plan ends earlier than its options say, as a shrunk plan does. */
-  public boolean isTruncated() {
-    return ending != Ending.PROBES
-        || endNanos < TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds());
   }
 
   /** Returns whether the plan's lost messages were dropped by adaptive partitions. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.annotation.JsonDeserialize;
@@ -92,7 +93,22 @@ public record RunRecord(
     /** The load ends early or the probes are omitted, but the final reads follow as usual. */
     TRUNCATED,
     /** The run ends with its load, so the nodes get no time to recover and no final reads. */
-    WITHOUT_FINAL_PHASE
+    WITHOUT_FINAL_PHASE;
+
+    public static Length of(Plan plan) {
+      return of(plan.ending(), plan.endNanos(), plan.options());
+    }
+
+    /** Returns the length of a run that has the given last phase, and whose load ends at a time. */
+    public static Length of(Plan.Ending ending, long endNanos, TestOptions options) {
+      boolean hasWholeLoad =
+          endNanos >= TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds());
+      return switch (ending) {
+        case MAIN_PHASE -> WITHOUT_FINAL_PHASE;
+        case FINAL_READS -> TRUNCATED;
+        case PROBES -> hasWholeLoad ? COMPLETE : TRUNCATED;
+      };
+    }
   }
 
   /**

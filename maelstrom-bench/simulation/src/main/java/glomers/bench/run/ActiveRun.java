@@ -193,7 +193,7 @@ public final class ActiveRun {
             nemesis.majorities(),
             nemesis.sides(),
             List.copyOf(cluster.memoryLosses),
-            length()),
+            RunRecord.Length.of(ending(), endNanos, options)),
         new RunRecord.FinalState(
             waiting, exceptions, blockedThreads, unresolved, unanswered(nowNanos)),
         failure,
@@ -424,15 +424,6 @@ public final class ActiveRun {
 
   private boolean hasFinalPhase() {
     return ending() != Plan.Ending.MAIN_PHASE;
-  }
-
-  private RunRecord.Length length() {
-    if (!hasFinalPhase()) {
-      return RunRecord.Length.WITHOUT_FINAL_PHASE;
-    }
-    return hasProbes() && endNanos >= TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds())
-        ? RunRecord.Length.COMPLETE
-        : RunRecord.Length.TRUNCATED;
   }
 
   boolean hasProbes() {

@@ -130,10 +130,7 @@ final class StoredRecords {
   private static RunRecord.Length lengthOfPlan(RunFolder folder) {
     try {
       Plan plan = PlanFile.read(Files.readString(folder.path().resolve(RunFolder.PLAN)));
-      if (!plan.hasFinalPhase()) {
-        return RunRecord.Length.WITHOUT_FINAL_PHASE;
-      }
-      return plan.isTruncated() ? RunRecord.Length.TRUNCATED : RunRecord.Length.COMPLETE;
+      return RunRecord.Length.of(plan);
     } catch (IOException | PlanFormatException _) {
       return RunRecord.Length.COMPLETE;
     }

@@ -13,6 +13,7 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
@@ -204,7 +205,8 @@ final class Regressions {
    */
   private Plan completed(Plan plan, boolean isOfSearch) {
     TestOptions options = plan.options();
-    if (plan.isTruncated() && options.load().recoveryDeadlineSeconds().isEmpty()) {
+    boolean isTruncated = RunRecord.Length.of(plan) != RunRecord.Length.COMPLETE;
+    if (isTruncated && options.load().recoveryDeadlineSeconds().isEmpty()) {
       double seconds = challenge.shortened(given, Settings.NONE).number(Setting.RECOVERY_DEADLINE);
       options = Settings.NONE.with(Setting.RECOVERY_DEADLINE, seconds).applyTo(options);
     }
