@@ -301,16 +301,8 @@ sealed class Attempts permits ProcessAttempts {
    * time.
    */
   Optional<CheckedRun> run(RunSpec spec, boolean hasMessages, RunObserver observer, long endNanos) {
-    var deadline = new Deadline(endNanos);
     try {
-      RunRecord record =
-          spec.record(
-              observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
-      boolean hasNewRefusal =
-          record.logs().refusedCall().isPresent() && best.record().logs().refusedCall().isEmpty();
-      return deadline.hasExpired || hasNewRefusal
-          ? Optional.empty()
-          : Optional.of(new CheckedRun(record, RunChecker.check(record, true, _ -> {})));
+      return runVariant(best, spec, hasMessages, observer, endNanos);
     } catch (CancellationException e) {
       return Optional.empty(); // an earlier candidate was adopted
     } catch (Guest.Unsupported e) {
@@ -321,15 +313,34 @@ sealed class Attempts permits ProcessAttempts {
     }
   }
 
-  /** Aborts a run when the time limit expires. The incomplete run is not checked. */
-  private final class Deadline implements RunObserver {
+  /**
+   * Runs and checks a variant of a failed run; empty if it had not ended by the given time, or if
+   * the simulator refused a call that the failed run did not make.
+   */
+  static Optional<CheckedRun> runVariant(
+      CheckedRun failed, RunSpec spec, boolean hasMessages, RunObserver observer, long endNanos) {
+    var deadline = new Deadline(spec.program(), endNanos);
+    RunRecord record =
+        spec.record(
+            observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
+    boolean hasNewRefusal =
+        record.logs().refusedCall().isPresent() && failed.record().logs().refusedCall().isEmpty();
+    return deadline.hasExpired || hasNewRefusal
+        ? Optional.empty()
+        : Optional.of(new CheckedRun(record, RunChecker.check(record, true, _ -> {})));
+  }
 
+  /** Aborts a run when the time limit expires. The incomplete run is not checked. */
+  private static final class Deadline implements RunObserver {
+
+    private final ProgramSource program;
     private final long endNanos;
     private EventLoop loop;
     private long events;
     private boolean hasExpired;
 
-    Deadline(long endNanos) {
+    Deadline(ProgramSource program, long endNanos) {
+      this.program = program;
       this.endNanos = endNanos;
     }
 
