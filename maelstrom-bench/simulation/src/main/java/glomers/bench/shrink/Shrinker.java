@@ -3,7 +3,6 @@ package glomers.bench.shrink;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
-import glomers.bench.network.MessageJournal;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
@@ -141,7 +140,8 @@ public final class Shrinker {
       long startNanos,
       int maxSeconds,
       Progress progress) {
-    CheckedRun start = withRecoveryDeadline(failed, program).orElse(failed);
+    long endNanos = startNanos + TimeUnit.SECONDS.toNanos(maxSeconds);
+    CheckedRun start = withRecoveryDeadline(failed, program, endNanos).orElse(failed);
     return Symptom.of(start)
         .map(symptom ->
             new Shrinker(program, start, symptom, startNanos, maxSeconds, progress).shrink());
@@ -152,7 +152,7 @@ public final class Shrinker {
    * as the test took. A smaller run then still gives a correct node the time to become ready.
    */
   private static Optional<CheckedRun> withRecoveryDeadline(
-      CheckedRun failed, ProgramSource program) {
+      CheckedRun failed, ProgramSource program, long endNanos) {
     if (program.clock() != Clock.VIRTUAL || canShrink(failed) || !Symptom.isNeverOk(failed)) {
       return Optional.empty();
     }
@@ -164,8 +164,7 @@ public final class Shrinker {
             .applyTo(plan.options());
     RunSpec retrying = RunSpec.of(plan.withOptions(options).withFinalPhase(), program);
     try {
-      RunRecord record = retrying.record(RunObserver.NONE, new MessageJournal());
-      return Optional.of(new CheckedRun(record, RunChecker.check(record)))
+      return Attempts.runVariant(failed, retrying, true, RunObserver.NONE, endNanos)
           .filter(Symptom::isNeverOk);
     } catch (Guest.Unsupported _) {
       return Optional.empty(); // the refusal of a longer run must not replace the verdict
