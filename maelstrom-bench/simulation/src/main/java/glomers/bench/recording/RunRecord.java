@@ -99,7 +99,10 @@ public record RunRecord(
       return of(plan.ending(), plan.endNanos(), plan.options());
     }
 
-    /** Returns the length of a run that has the given last phase, and whose load ends at a time. */
+    /**
+     * Returns the length of a run that has the given last phase, and whose load ends at {@code
+     * endNanos}.
+     */
     public static Length of(Plan.Ending ending, long endNanos, TestOptions options) {
       boolean hasWholeLoad =
           endNanos >= TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds());

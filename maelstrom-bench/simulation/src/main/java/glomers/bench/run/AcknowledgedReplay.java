@@ -2,17 +2,14 @@ package glomers.bench.run;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.Guest;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.recording.Unanswered;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Distinguishes unanswered calls from numbered one-way gossip, which looks the same on the network.
- * It replays a simulation, and acknowledges the requests on the receiver's behalf from the end of
- * the faults on. Only a sender that was waiting for replies then stops resending.
+ * It replays a simulation, and acknowledges the requests on the receiver's behalf once the main
+ * phase has ended. Only a sender that was waiting for replies then stops resending.
  */
 public final class AcknowledgedReplay implements RunObserver {
 
@@ -27,28 +24,15 @@ public final class AcknowledgedReplay implements RunObserver {
   }
 
   /**
-   * Returns a record that keeps its unanswered call only if acknowledgements end the resending. The
-   * record of processes is returned unchanged, because a replay would double the real time.
+   * Returns whether acknowledgements make the sender stop resending.
    *
-   * @param spec the inputs that produced the record
+   * @param spec the inputs of the simulation that had the unanswered call
    */
-  public static RunRecord confirmCall(RunRecord record, RunSpec spec) {
-    Optional<Unanswered.Call> call = record.finalState().unanswered().call();
-    return call.isEmpty() || !spec.isSimulated() || stopsResending(call.get(), spec)
-        ? record
-        : record.withUnanswered(
-            new Unanswered(record.finalState().unanswered().request(), Optional.empty()));
-  }
-
-  private static boolean stopsResending(Unanswered.Call call, RunSpec spec) {
+  public static boolean stopsResending(Unanswered.Call call, RunSpec spec) {
     var replay = new AcknowledgedReplay(call);
-    try {
-      // A node that crashes on the acknowledgement did not expect one.
-      return spec.run(replay).failure().isEmpty()
-          && replay.resends.filter(resends -> resends.first().isEmpty()).isPresent();
-    } catch (Guest.Unsupported | CancellationException _) {
-      return false;
-    }
+    // A node that crashes on the acknowledgement did not expect one.
+    return spec.run(replay).failure().isEmpty()
+        && replay.resends.filter(resends -> resends.first().isEmpty()).isPresent();
   }
 
   @Override

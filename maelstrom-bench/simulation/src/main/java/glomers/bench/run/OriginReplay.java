@@ -23,7 +23,7 @@ import java.util.concurrent.CancellationException;
  * Replays a failed run to record the origins of its messages. Recording slows the nodes down, so no
  * other run does it. The origins count only if the replay has the same messages at the same times.
  *
- * <p>The first valid run in which a request hangs is also replayed, except in sweeps. A loop that
+ * <p>A check or a single test also replays the valid run whose hung request it shows. A loop that
  * only waits for more input does not count as a waiting handler. The record depends on the program:
  *
  * <ul>

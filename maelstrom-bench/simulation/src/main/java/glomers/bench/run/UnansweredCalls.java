@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * all their messages. But one-way gossip usually repeats only the sender's latest state, or one
  * entry for each node, whereas retries accumulate. A link therefore counts only if it repeats more
  * different requests than there are nodes. Numbered gossip in more pieces looks exactly like
- * retries, so {@link AcknowledgedReplay} tests the result.
+ * retries, so {@link AcknowledgedReplay} tests whether the sender waits for replies.
  *
  * <p>A type is reported if a node still resends it one client timeout into the recovery time, and
  * no node has answered it in that time. Messages without a {@code msg_id} are ignored.

@@ -190,8 +190,11 @@ public record RunSummary(
   /** Returns false if a second run of the seed diverged from the first. */
   public boolean isRepeatable() {
     // Earlier releases stored the warning as a finding.
-    return !findings.contains(NOT_REPEATABLE)
-        && details.stream().noneMatch(one -> one.warnings.containsKey(NOT_REPEATABLE));
+    return !findings.contains(NOT_REPEATABLE) && !hasWarning(NOT_REPEATABLE);
+  }
+
+  boolean hasWarning(String type) {
+    return details.filter(one -> one.warnings.containsKey(type)).isPresent();
   }
 
   /** Returns whether the run has no verdict because it gave the checkers too little to check. */

@@ -8,7 +8,6 @@ import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Ending;
-import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.ClusterPool;
 import glomers.bench.seed.Repetition;
@@ -66,6 +65,7 @@ public final class Runner {
   private final Policy policy;
   private final Listener listener;
   private final Tally tally = new Tally();
+  private final Hangs hangs;
   private final Map<String, RunAttempt> failuresByFinding = new LinkedHashMap<>();
 
   /** The summaries of runs that several series share; see {@link #performShared}. */
@@ -95,6 +95,7 @@ public final class Runner {
   private Runner(Policy policy, Listener listener) {
     this.policy = policy;
     this.listener = listener;
+    this.hangs = new Hangs(policy.detail(), tally);
   }
 
   /** Performs the runs of each series in turn, until the policy stops them. */
@@ -188,7 +189,7 @@ public final class Runner {
       try (Stream<RunAttempt> attempts = start.get()) {
         Iterator<RunAttempt> next = attempts.iterator();
         while (isAccepted && !isStopped && next.hasNext()) {
-          isAccepted = decide(next.next());
+          isAccepted = decide(hangs.examine(next.next()));
         }
         if (isStopped && tally.failed() == 0) {
           addWaitingFailure();
@@ -230,7 +231,7 @@ public final class Runner {
       listener.overruled(run, ruling);
     }
     if (ruling instanceof Ruling.Accept(RunSummary summary)) {
-      add(withWaitingHandlers(run.accepting(summary)));
+      add(run.accepting(summary));
       return true;
     }
     repeated.add(run.with(run.summary(), Optional.empty())); // its events may be large
@@ -246,20 +247,6 @@ public final class Runner {
     // One cluster of nodes that exceed the budget already uses all cores.
     isOneAtATime |= ruling == Ruling.Repeat.ALONE || run.ending() == Ending.OVER_BUDGET;
     return false;
-  }
-
-  /**
-   * Adds to a {@code no-reply} warning where the node waits. That takes a replay, so it is done
-   * only for the run whose warning is shown.
-   */
-  private RunAttempt withWaitingHandlers(RunAttempt attempt) {
-    if (policy.detail() == Detail.BRIEF
-        || !tally.wouldShow(Diagnostic.NO_REPLY, attempt.summary())
-        || attempt.run().isEmpty()) {
-      return attempt;
-    }
-    CheckedRun located = attempt.run().get().withWaitingHandlers(attempt.scheduled().spec());
-    return attempt.with(RunSummary.of(located), Optional.of(located));
   }
 
   private AllowedRuntimes allowedRuntimes(ScheduledRun scheduled) {
@@ -356,7 +343,8 @@ public final class Runner {
 
   /**
    * Simulates a run once for all series that differ only in their checks. If the run passes their
-   * combined checks, it is valid for each. Otherwise it is simulated again with its own checks.
+   * combined checks, it is valid for each. Otherwise it is simulated again with its own checks, and
+   * so is a run whose record {@link Hangs} needs.
    */
   private RunAttempt performShared(ScheduledRun scheduled, Repetition repetition) {
     List<Demands> alike =
@@ -377,7 +365,8 @@ public final class Runner {
                 .performGuarded(repetition, Detail.BRIEF, RunObserver.NONE)
                 .summary());
       }
-      if (shared.get(joint).isValid()) {
+      if (shared.get(joint).isValid()
+          && !shared.get(joint).hasWarning(Diagnostic.UNANSWERED_CALL)) {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         return new RunAttempt(
             scheduled,

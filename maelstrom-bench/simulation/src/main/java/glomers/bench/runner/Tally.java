@@ -98,7 +98,7 @@ public final class Tally {
 
   /** Returns whether a run has a type of warning, and would become the example that is shown. */
   boolean wouldShow(String warning, RunSummary summary) {
-    return summary.details().filter(details -> details.warnings().containsKey(warning)).isPresent()
+    return summary.hasWarning(warning)
         && (!warnings.containsKey(warning) || summary.seed() < warnings.get(warning).seed);
   }
 

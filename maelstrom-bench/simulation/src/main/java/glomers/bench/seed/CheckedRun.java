@@ -11,7 +11,6 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.AcknowledgedReplay;
 import glomers.bench.run.ActiveRun;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
@@ -80,19 +79,14 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
   }
 
   /**
-   * Returns this valid run with the lines at which its handlers wait, which only a replay records.
-   * If the replay cannot be completed, the run is returned as it is.
+   * Returns this valid run with the lines at which its handlers wait. Only a replay records them.
    */
   public CheckedRun withWaitingHandlers(RunSpec spec) {
-    try {
-      RunRecord recorded =
-          record.messages().isEmpty() && record.isRepeatable()
-              ? replayed(spec, record).record()
-              : record;
-      return check(OriginReplay.addOrigins(recorded, spec), _ -> {});
-    } catch (Guest.Unsupported | CancellationException _) {
-      return this;
-    }
+    RunRecord recorded =
+        record.messages().isEmpty() && record.isRepeatable()
+            ? replayed(spec, record).record()
+            : record;
+    return check(OriginReplay.addOrigins(recorded, spec), _ -> {});
   }
 
   /**
@@ -103,6 +97,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     RunRecord replay = spec.record(RunObserver.NONE, new MessageJournal());
     Optional<Difference> difference = Difference.between(original, replay);
     if (difference.isEmpty() && original.isRepeatable()) {
+      // The original no longer lists a call that has turned out to be one-way gossip.
       return check(replay.withUnanswered(original.finalState().unanswered()), _ -> {});
     }
     RunRecord marked =
@@ -134,7 +129,6 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
             ? new MessageJournal()
             : new MessageJournal(0);
     RunRecord record = isRecorded ? spec.record(observer, messages) : spec.run(observer, messages);
-    record = AcknowledgedReplay.confirmCall(record, spec);
     int operations = record.history().size();
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));

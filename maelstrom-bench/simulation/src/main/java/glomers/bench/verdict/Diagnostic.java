@@ -20,6 +20,9 @@ public record Diagnostic(Kind kind, String sentence, String type) {
   /** The type of the warning about a client's request that never got a reply. */
   public static final String NO_REPLY = "no-reply";
 
+  /** The type of the warning about requests between nodes that are resent and never answered. */
+  public static final String UNANSWERED_CALL = "unanswered-call";
+
   /** Makes the text printable, because it may quote a node's output. */
   public Diagnostic {
     sentence = PlainText.lines(sentence);

@@ -407,7 +407,7 @@ public final class RunChecker {
         PlainText.format(
             "at the end of the run, %s was still resending %,d different %s requests to %s. They arrived, but no reply named one in in_reply_to. Ignore this if they need no reply",
             call.src(), call.count(), call.type().isEmpty() ? "untyped" : call.type(), call.dest());
-    diagnostics.add(Diagnostic.warning("unanswered-call", description));
+    diagnostics.add(Diagnostic.warning(Diagnostic.UNANSWERED_CALL, description));
   }
 
   private void reportDataRaces() {

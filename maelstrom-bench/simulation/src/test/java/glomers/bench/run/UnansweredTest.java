@@ -8,6 +8,7 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.CorrectNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.fixture.TestResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.RunSummary;
@@ -38,7 +39,7 @@ final class UnansweredTest {
 
   private static Map<String, String> warnings(
       String workload, String options, Consumer<SmallNode> node) {
-    RunSummary summary = Runs.summary(test(workload, 3, options, node));
+    RunSummary summary = RunSummary.of(TestResult.of(test(workload, 3, options, node)).last());
     assertThat(summary.isValid()).as(summary.reason()).isTrue();
     return summary.details().orElseThrow().warnings();
   }
@@ -215,6 +216,7 @@ final class UnansweredTest {
         };
 
     assertThat(warnings("broadcast", PARTITIONS, gossipsEachValue)).isEmpty();
+    assertThat(tenSeeds(gossipsEachValue)).isEqualTo(new Check(List.of(), 11));
   }
 
   @ParameterizedTest
@@ -246,27 +248,24 @@ final class UnansweredTest {
 
   @Test
   void a_check_replays_only_the_hang_that_it_shows() {
+    Check check =
+        tenSeeds(node -> {
+          CorrectNodes.gossipsEverySecond(node);
+          Consumer<SmallNode.Incoming> read = node.handler("read");
+          node.on("read", _ -> node.on("read", read));
+        });
+
+    assertThat(check.warnings).singleElement().asString().contains("no-reply", "10 seeds");
+    assertThat(check.simulations).isEqualTo(11);
+  }
+
+  private record Check(List<String> warnings, int simulations) {}
+
+  private static Check tenSeeds(Consumer<SmallNode> node) {
     var starts = new AtomicInteger();
-    RunSpec test =
-        test(
-            "broadcast",
-            3,
-            LOAD,
-            node -> {
-              starts.incrementAndGet();
-              CorrectNodes.gossipsEverySecond(node);
-              Consumer<SmallNode.Incoming> read = node.handler("read");
-              node.on("read", _ -> node.on("read", read));
-            });
-
-    Tally tally =
-        Runner.run(
-                List.of(Series.ofSeeds("seeds", test, 10, Limits.NONE)),
-                Policy.CHECK,
-                Runner.Listener.NONE)
-            .tally();
-
-    assertThat(tally.warnings()).singleElement().asString().contains("no-reply", "10 seeds");
-    assertThat(starts.get() / 3).as("simulations").isEqualTo(11);
+    RunSpec test = test("broadcast", 3, LOAD, node.andThen(_ -> starts.incrementAndGet()));
+    Series seeds = Series.ofSeeds("seeds", test, 10, Limits.NONE);
+    Tally tally = Runner.run(List.of(seeds), Policy.CHECK, Runner.Listener.NONE).tally();
+    return new Check(tally.warnings(), starts.get() / 3);
   }
 }
