@@ -2,6 +2,7 @@ package glomers.bench.run;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
 import glomers.bench.recording.Unanswered;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,9 +31,13 @@ public final class AcknowledgedReplay implements RunObserver {
    */
   public static boolean stopsResending(Unanswered.Call call, RunSpec spec) {
     var replay = new AcknowledgedReplay(call);
-    // A node that crashes on the acknowledgement did not expect one.
-    return spec.run(replay).failure().isEmpty()
-        && replay.resends.filter(resends -> resends.first().isEmpty()).isPresent();
+    try {
+      // A node that crashes on the acknowledgement did not expect one.
+      return spec.run(replay).failure().isEmpty()
+          && replay.resends.filter(resends -> !resends.hasLateResends()).isPresent();
+    } catch (Guest.Unsupported _) {
+      return false;
+    }
   }
 
   @Override

@@ -121,6 +121,11 @@ final class UnansweredCalls implements Network.Observer {
     return hash ^ hash >>> 15;
   }
 
+  /** Returns whether any request was resent after the nodes should have caught up. */
+  boolean hasLateResends() {
+    return byRoute.values().stream().anyMatch(payloads -> !payloads.resent.isEmpty());
+  }
+
   Optional<Unanswered.Call> first() {
     return byRoute.keySet().stream()
         .map(route ->

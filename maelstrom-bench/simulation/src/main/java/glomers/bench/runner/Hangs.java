@@ -10,16 +10,17 @@ import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Validity;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Examines the warnings about what still waits at the end of a valid run. Each examination takes a
- * replay, so it is made for as few runs as possible. No examination changes a verdict.
+ * replay, so it is made for as few runs as possible.
  */
 final class Hangs {
 
-  private record RequestType(ProgramSource program, String name) {}
+  private record RequestType(ProgramSource program, List<String> arguments, String name) {}
 
   private final Detail detail;
   private final Tally tally;
@@ -34,8 +35,8 @@ final class Hangs {
   }
 
   /**
-   * Returns an attempt whose {@code no-reply} warning says where the node waits, if that warning
-   * will be shown, and that has no {@code unanswered-call} warning about one-way gossip.
+   * Adds the waiting line to a {@code no-reply} warning that will be shown, and removes an {@code
+   * unanswered-call} warning about one-way gossip.
    */
   RunAttempt examine(RunAttempt attempt) {
     if (!attempt.summary().isValid() || attempt.run().isEmpty()) {
@@ -64,7 +65,7 @@ final class Hangs {
     }
     Unanswered.Call call = unanswered.call().get();
     if (awaitsReplies.computeIfAbsent(
-        new RequestType(spec.program(), call.type()),
+        new RequestType(spec.program(), spec.arguments(), call.type()),
         _ -> AcknowledgedReplay.stopsResending(call, spec))) {
       return run;
     }

@@ -343,8 +343,9 @@ public final class Runner {
 
   /**
    * Simulates a run once for all series that differ only in their checks. If the run passes their
-   * combined checks, it is valid for each. Otherwise it is simulated again with its own checks, and
-   * so is a run whose record {@link Hangs} needs.
+   * combined checks, it is valid for each. Otherwise it is simulated again with its own checks. A
+   * run with an {@code unanswered-call} warning is also simulated again, because {@link Hangs}
+   * needs its record.
    */
   private RunAttempt performShared(ScheduledRun scheduled, Repetition repetition) {
     List<Demands> alike =

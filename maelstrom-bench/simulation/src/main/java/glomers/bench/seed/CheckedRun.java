@@ -97,8 +97,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     RunRecord replay = spec.record(RunObserver.NONE, new MessageJournal());
     Optional<Difference> difference = Difference.between(original, replay);
     if (difference.isEmpty() && original.isRepeatable()) {
-      // The original no longer lists a call that has turned out to be one-way gossip.
-      return check(replay.withUnanswered(original.finalState().unanswered()), _ -> {});
+      return check(replay, _ -> {});
     }
     RunRecord marked =
         original.isRepeatable()

@@ -27,6 +27,8 @@ import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
+import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.RunVerdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -106,10 +108,11 @@ final class Replay implements RunObserver, Runner.Listener {
     }
     CheckedRun whole = CheckedRun.of(test, Repetition.NEVER, CheckedRun.Detail.FULL, replay);
     replay.conclude(whole.record());
-    Summary.lines(
-            RunFiles.title(test.options()), whole.verdict(), whole.record(), terminal.hasColor())
+    // This warning needs another replay, which would stop at the user's breakpoints again.
+    RunVerdict verdict = whole.verdict().withoutWarning(Diagnostic.UNANSWERED_CALL);
+    Summary.lines(RunFiles.title(test.options()), verdict, whole.record(), terminal.hasColor())
         .forEach(terminal::println);
-    return whole.verdict().validity().exitStatus();
+    return verdict.validity().exitStatus();
   }
 
   /**
