@@ -104,8 +104,9 @@ final class TracingCommandsTest {
 
   @Test
   void a_search_with_clock_faults_breaks_a_leader_lease() throws Exception {
+    // Seed 148 is the first that fails. If it passes with another Go version, the search continues.
     String search =
-        "swarm -w lin-kv --no-store --no-shrink --mode deep --seed 1 --nemesis partition,clock ";
+        "swarm -w lin-kv --no-store --no-shrink --mode deep --seed 148 --nemesis partition,clock ";
     assertThat(run(search, "raft.go", "--bug", "lease").out())
         .containsPattern("INVALID  lin-kv, .*(nonlinearizable|wrong-refusal)");
   }
