@@ -2,12 +2,12 @@ package glomers.bench.checker;
 
 import glomers.bench.checker.Verdict.Undecided;
 import glomers.bench.history.Operation;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -63,7 +63,7 @@ public final class AnomalyList {
    */
   public Details add(AnomalyType type, String words, Object... values) {
     Details details = new Details();
-    Supplier<String> sentence = () -> String.format(Locale.ROOT, words, values);
+    Supplier<String> sentence = () -> PlainText.format(words, values);
     add(type, () -> new Anomaly(type, sentence.get(), details.operations).about(details.subject));
     return details;
   }

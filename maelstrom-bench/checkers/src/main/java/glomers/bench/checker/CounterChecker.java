@@ -6,11 +6,11 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Excerpt;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -101,18 +101,15 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
           if (sum.isEmpty() || !acceptable.mayContain(sum.getAsLong())) {
             AnomalyType type = read.finalRound() == 1 ? WRONG_SUM : LATER_WRONG_SUM;
             String ending =
-                String.format(
-                    Locale.ROOT,
+                PlainText.format(
                     "%s ended with %s%s",
-                    read.node(),
-                    Excerpt.of(read.output()),
-                    acceptable.insteadOf(sum));
+                    read.node(), Excerpt.of(read.output()), acceptable.insteadOf(sum));
             anomalies.add(type, () -> wrongSum(type, read, ending, earliest));
           } else if (!acceptable.contains(sum.getAsLong())) {
             String words =
                 "%d additions have an unknown outcome, which leaves too many possible sums to check the final value %s at %s";
             anomalies.addUndecided(
-                String.format(Locale.ROOT, words, indeterminate.size(), read.output(), read.node()),
+                PlainText.format(words, indeterminate.size(), read.output(), read.node()),
                 Rule.MAELSTROM); // Maelstrom's search would not finish either
           }
         });
@@ -149,11 +146,9 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     return Json.whole(add.input())
         .orElseThrow(() ->
             new IllegalArgumentException(
-                String.format(
-                    Locale.ROOT,
+                PlainText.format(
                     "%s received a request to add %s, which is not an integer",
-                    add.node(),
-                    add.input())));
+                    add.node(), add.input())));
   }
 
   /**
@@ -265,13 +260,8 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     private static ImpossibleRead of(Operation read, String flaw) {
       return new ImpossibleRead(
           read,
-          String.format(
-              Locale.ROOT,
-              "%s read %s at %s, %s",
-              read.node(),
-              Excerpt.of(read.output()),
-              read.ended(),
-              flaw));
+          PlainText.format(
+              "%s read %s at %s, %s", read.node(), Excerpt.of(read.output()), read.ended(), flaw));
     }
   }
 }

@@ -2,8 +2,8 @@ package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
 import glomers.bench.json.Excerpt;
+import glomers.bench.text.PlainText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -24,8 +24,7 @@ public final class EchoChecker implements Checker {
         anomalies.add(
             WRONG_ECHO,
             () ->
-                String.format(
-                    Locale.ROOT,
+                PlainText.format(
                     text,
                     echo.node(),
                     Excerpt.differing(echo.output(), echo.input()),
@@ -36,9 +35,7 @@ public final class EchoChecker implements Checker {
         String text = "%s did not echo %s: %s";
         anomalies.add(
             NO_ECHO,
-            () ->
-                String.format(
-                    Locale.ROOT, text, echo.node(), Excerpt.of(echo.input()), echo.failure()),
+            () -> PlainText.format(text, echo.node(), Excerpt.of(echo.input()), echo.failure()),
             echo);
       }
     }

@@ -1,7 +1,7 @@
 package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
-import java.util.Locale;
+import glomers.bench.text.PlainText;
 
 /**
  * Warns about a reply that has {@code null} instead of a list. Go encodes a nil slice this way, and
@@ -21,12 +21,8 @@ public final class NullLists {
     findings.addWarning(
         "null-for-list",
         () ->
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "%s returned %s instead of a list (%s). Maelstrom accepts that. In Go, write %s",
-                operation.node(),
-                field,
-                operation.legend(),
-                fix));
+                operation.node(), field, operation.legend(), fix));
   }
 }

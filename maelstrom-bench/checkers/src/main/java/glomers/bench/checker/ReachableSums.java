@@ -1,8 +1,8 @@
 package glomers.bench.checker;
 
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -70,11 +70,9 @@ final class ReachableSums {
     if (value.isEmpty() || value.getAsLong() < least || value.getAsLong() > greatest) {
       return " instead of a sum from " + least + " to " + greatest;
     }
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         ", which no combination of the additions produces (the nearest possible sums are %d and %d)",
-        ranges.floorEntry(value.getAsLong()).getValue(),
-        ranges.higherKey(value.getAsLong()));
+        ranges.floorEntry(value.getAsLong()).getValue(), ranges.higherKey(value.getAsLong()));
   }
 
   private String words() {

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -251,9 +250,8 @@ public record SetChecker(
     private void read(Operation read) {
       lastReads.put(read.node(), read);
       if (read.output().isNull()) {
-        String field = String.format(Locale.ROOT, "\"%s\": null", addition.field);
-        String fix =
-            String.format(Locale.ROOT, "%1$s := []int{}, not var %1$s []int", addition.field);
+        String field = PlainText.format("\"%s\": null", addition.field);
+        String fix = PlainText.format("%1$s := []int{}, not var %1$s []int", addition.field);
         NullLists.warn(anomalies, read, field, fix);
       }
       read.output().forEach(value -> checkValue(value, read));
@@ -368,14 +366,9 @@ public record SetChecker(
           added.isOk() ? "acknowledged it at " + added.ended() : "received it at " + added.began();
       String lacking = isMissingEverywhere ? "no node has" : read.node() + " still lacks";
       String words =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "value %s is lost: %s %s, but %s it at %s",
-              value,
-              added.node(),
-              given,
-              lacking,
-              read.began());
+              value, added.node(), given, lacking, read.began());
       return fromFirstImpossibleRead(
               new Anomaly(LOST, words, List.of(added, read)), List.of(element))
           .about(Subject.ofValue(value));
@@ -395,13 +388,9 @@ public record SetChecker(
           .map(element -> {
             Operation first = element.firstImpossibleRead;
             String words =
-                String.format(
-                    Locale.ROOT,
+                PlainText.format(
                     "%s; %s's read at %s already lacked %s, although that node had acknowledged or returned it earlier",
-                    anomaly.description(),
-                    first.node(),
-                    first.began(),
-                    element.addition.input());
+                    anomaly.description(), first.node(), first.began(), element.addition.input());
             List<Operation> operations = new ArrayList<>(anomaly.operations());
             operations.addFirst(first);
             return new Anomaly(anomaly.kind(), words, operations);
@@ -430,8 +419,7 @@ public record SetChecker(
       String values =
           PlainText.join(named.stream(), ", ") + (missing.size() > named.size() ? ", …" : "");
       String words =
-          String.format(
-              Locale.ROOT, "%s still lacks %s at %s: %s", read.node(), count, read.began(), values);
+          PlainText.format("%s still lacks %s at %s: %s", read.node(), count, read.began(), values);
       anomalies.add(
           INCOMPLETE_NODE,
           () ->

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -149,8 +148,7 @@ public record StallChecker(
             + (stall.period().nodes().size() == 1 ? "was up" : "were connected");
     return new Anomaly(
         STALLED,
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             words,
             unanswered.stream().findFirst().map(Operation::name).orElse(stall.function()),
             time,

@@ -5,6 +5,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -59,12 +59,8 @@ public final class Course {
         String result = limits.areKept(metrics) ? "passed" : "not passed";
         List<String> words = limits.compare(metrics).stream().map(Metric.Row::words).toList();
         lines.add(
-            String.format(
-                Locale.ROOT,
-                "  challenge %s  %s: %s",
-                challenge.id(),
-                result,
-                String.join("; ", words)));
+            PlainText.format(
+                "  challenge %s  %s: %s", challenge.id(), result, String.join("; ", words)));
       }
     }
     return lines;

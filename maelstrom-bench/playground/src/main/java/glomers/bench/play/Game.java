@@ -23,6 +23,7 @@ import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Topologies;
@@ -32,7 +33,6 @@ import glomers.core.node.Promises.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -254,8 +254,7 @@ final class Game {
       limits.add(neverKilled().getFirst() + " must not crash");
     } else if (maxDown < nodes().size()) {
       limits.add(
-          String.format(
-              Locale.ROOT, "at most %d of %d nodes may be down at once", maxDown, nodes().size()));
+          PlainText.format("at most %d of %d nodes may be down at once", maxDown, nodes().size()));
     }
     if (promises.durability() == Durability.SURVIVORS) {
       limits.add("data held only by a crashed node may be lost");

@@ -4,8 +4,8 @@ import glomers.bench.client.Invocation;
 import glomers.bench.json.Json;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
+import glomers.bench.text.PlainText;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -48,10 +48,8 @@ record Requests(Plan plan) {
       case "txn-rw-register", "txn-list-append" -> {
         String write = workload.equals("txn-rw-register") ? "w" : "append";
         yield List.of(
-            ask("txn", String.format(Locale.ROOT, "[[\"%s\",1,%d]]", write, number)),
-            ask(
-                "txn",
-                String.format(Locale.ROOT, "[[\"%1$s\",1,%2$d],[\"%1$s\",2,%2$d]]", write, number)),
+            ask("txn", PlainText.format("[[\"%s\",1,%d]]", write, number)),
+            ask("txn", PlainText.format("[[\"%1$s\",1,%2$d],[\"%1$s\",2,%2$d]]", write, number)),
             readRegisters());
       }
       default -> List.of(ask("add", "" + number), ask("read", "null"));

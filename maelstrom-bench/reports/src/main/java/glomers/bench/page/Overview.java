@@ -110,12 +110,9 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
         metrics.stream()
             .filter(figure -> !figure.isKept())
             .map(figure ->
-                String.format(
-                    Locale.ROOT,
+                format(
                     "%s is %s, limit %s",
-                    figure.name().toLowerCase(Locale.ROOT),
-                    figure.value(),
-                    figure.limit()))
+                    figure.name().toLowerCase(Locale.ROOT), figure.value(), figure.limit()))
             .collect(Collectors.joining("; "));
     if (!missed.isEmpty()) {
       return "Valid, but over limit: " + missed + ".";

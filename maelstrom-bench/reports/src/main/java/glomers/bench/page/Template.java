@@ -1,12 +1,12 @@
 package glomers.bench.page;
 
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ public final class Template {
       Map<String, String> others) {
     Map<String, String> parts = new HashMap<>(others);
     String hashes = scripts.stream().map(Html::hash).collect(Collectors.joining(" "));
-    parts.put("policy", String.format(Locale.ROOT, POLICY, Html.hash(style), hashes + connections));
+    parts.put("policy", PlainText.format(POLICY, Html.hash(style), hashes + connections));
     parts.put("style", style);
     parts.put("scripts", "<script>" + String.join("</script>\n<script>", scripts) + "</script>\n");
     return GAP.matcher(page).replaceAll(gap -> Matcher.quoteReplacement(parts.get(gap.group(1))));

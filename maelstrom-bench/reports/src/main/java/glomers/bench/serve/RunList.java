@@ -7,6 +7,7 @@ import glomers.bench.page.Html;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -116,8 +117,7 @@ final class RunList {
             .thenComparing(Run::folder);
     return StorePage.of(
         "Runs",
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             """
             <p>%d %s. Click a column to sort.</p>
             <div class="wide"><table class="runs">
@@ -145,8 +145,7 @@ final class RunList {
   /** Returns a column heading that links to sorting by that column, or to reversing the order. */
   private static String heading(String name, boolean isSorted, boolean isDescending) {
     String order = isDescending ? "descending" : "ascending";
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "<th scope=\"col\"%s><a href=\"/?sort=%s%s\">%s</a>%s</th>",
         isSorted ? " aria-sort=\"" + order + "\"" : "",
         name,
@@ -158,8 +157,7 @@ final class RunList {
   private static String row(Run run) {
     String verdict = run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
     String name = run.folder.getFileName().toString();
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         """
         <tr><td>%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td><td>%d</td>%s</tr>
         """,

@@ -1,9 +1,9 @@
 package glomers.bench.serve;
 
 import glomers.bench.page.Html;
+import glomers.bench.text.PlainText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** The layout of the server's own pages, which contain no scripts. */
 final class StorePage {
@@ -28,8 +28,7 @@ final class StorePage {
 
   /** Allows the page's own style sheet and nothing else. */
   static final String POLICY =
-      String.format(
-          Locale.ROOT,
+      PlainText.format(
           "default-src 'none'; style-src %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
           Html.hash(STYLE));
 
@@ -42,8 +41,7 @@ final class StorePage {
 
   /** Returns a complete page. The title is plain text, and the body is HTML. */
   static String of(String title, String body) {
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         """
         <!DOCTYPE html>
         <html lang="en">
@@ -59,9 +57,6 @@ final class StorePage {
         </body>
         </html>
         """,
-        Html.escape(title),
-        STYLE,
-        Html.escape(title),
-        body);
+        Html.escape(title), STYLE, Html.escape(title), body);
   }
 }

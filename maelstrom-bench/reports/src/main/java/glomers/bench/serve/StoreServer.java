@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import glomers.bench.page.Html;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -260,34 +260,27 @@ public final class StoreServer implements AutoCloseable {
     }
     boolean isRun = Files.isDirectory(folder.resolve("node-logs"), LinkOption.NOFOLLOW_LINKS);
     String hint =
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "<p>This run has no report yet. To generate it, run: <code>%s</code></p>\n",
             Html.escape(report.apply(folder)));
     return StorePage.of(
         root.relativize(folder).toString(),
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             """
             <p><a href="/">All runs</a></p>
             %s<div class="wide"><table>
             %s</table></div>\
             """,
-            isRun ? hint : "",
-            rows));
+            isRun ? hint : "", rows));
   }
 
   private static String row(Path child) {
     String name = child.getFileName().toString();
     String slash = Files.isDirectory(child) ? "/" : "";
-    String size =
-        slash.isEmpty() ? String.format(Locale.ROOT, "%,d bytes", child.toFile().length()) : "";
-    return String.format(
-        Locale.ROOT,
+    String size = slash.isEmpty() ? PlainText.format("%,d bytes", child.toFile().length()) : "";
+    return PlainText.format(
         "<tr><td><a href=\"./%s\">%s</a></td><td class=\"number\">%s</td></tr>\n",
-        Html.escape(StorePage.step(name)) + slash,
-        Html.escape(name) + slash,
-        size);
+        Html.escape(StorePage.step(name)) + slash, Html.escape(name) + slash, size);
   }
 
   private void redirect(HttpExchange exchange, Path folder) throws IOException {

@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import glomers.bench.node.Guest;
+import glomers.bench.text.PlainText;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -14,7 +15,6 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Locale;
 
 /**
  * The system calls that the bench itself makes. A call that fails returns a negated {@link Errno}.
@@ -99,8 +99,7 @@ final class Kernel {
   static long require(long result, String action) {
     if (result < 0) {
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT, "The system did not let the bench %s (errno %d)", action, -result),
+          PlainText.format("The system did not let the bench %s (errno %d)", action, -result),
           TracedProgram.ALTERNATIVES);
     }
     return result;

@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import glomers.bench.node.Guest;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -110,8 +110,7 @@ final class Launcher {
       kernel.call(Syscall.KILL, pid, Signals.SIGKILL, 0);
       kernel.await(pid);
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "The system does not let the bench trace its child processes with ptrace (errno %d)",
               -attached),
           whyTracingIsDenied() + " " + TracedProgram.ALTERNATIVES);

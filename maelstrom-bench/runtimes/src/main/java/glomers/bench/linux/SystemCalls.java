@@ -1,7 +1,7 @@
 package glomers.bench.linux;
 
 import glomers.bench.node.Guest;
-import java.util.Locale;
+import glomers.bench.text.PlainText;
 
 /**
  * Dispatches the system call that a thread has entered. A handler sets the result itself, makes the
@@ -38,12 +38,9 @@ final class SystemCalls {
     }
     if (call == null || !handle(thread, call)) {
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s made the system call %s%s, which the bench does not simulate",
-              node.name(),
-              Syscall.nameOf(number),
-              detail(thread)),
+              node.name(), Syscall.nameOf(number), detail(thread)),
           Guest.Unsupported.USE_PROCESSES);
     }
     return true;

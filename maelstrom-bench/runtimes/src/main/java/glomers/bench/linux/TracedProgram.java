@@ -8,6 +8,7 @@ import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
 import glomers.bench.program.Launch;
 import glomers.bench.run.RunSpec;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -132,11 +132,9 @@ public final class TracedProgram implements ProgramSource {
                   ? "The bench's dev container provides Linux; see docs/native.md. "
                   : "";
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "Simulating this program needs Linux on x86-64 or arm64, and this is %s on %s",
-              system,
-              processor),
+              system, processor),
           linux + ALTERNATIVES);
     }
   }
@@ -177,8 +175,7 @@ public final class TracedProgram implements ProgramSource {
     } else if (policy != PreemptionPolicy.NEVER
         && executables.values().stream().allMatch(each -> each.lines().isEmpty())) {
       notices.add(
-          String.format(
-                  Locale.ROOT,
+          PlainText.format(
                   "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races.",
                   launch.file().getFileName())
               + " If it is written in C, C++ or Rust, build it with debug information and without remapped paths.");

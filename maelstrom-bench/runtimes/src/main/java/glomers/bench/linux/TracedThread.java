@@ -2,10 +2,10 @@ package glomers.bench.linux;
 
 import glomers.bench.linux.Processor.Instruction;
 import glomers.bench.node.Guest;
+import glomers.bench.text.PlainText;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -127,10 +127,8 @@ final class TracedThread {
     long result = registers.load(kernel, tid, stop);
     if (result != 0 && result != -Errno.ESRCH) {
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT,
-              "The system does not let the bench read the registers of a node (errno %d)",
-              -result),
+          PlainText.format(
+              "The system does not let the bench read the registers of a node (errno %d)", -result),
           "The usual cause is a processor emulator, such as Rosetta in an amd64 container on a Mac."
               + " Use an arm64 container there. "
               + TracedProgram.ALTERNATIVES);

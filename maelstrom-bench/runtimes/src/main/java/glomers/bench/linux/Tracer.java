@@ -1,12 +1,12 @@
 package glomers.bench.linux;
 
 import glomers.bench.node.Guest;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -244,11 +244,9 @@ final class Tracer {
     }
     if (number != Syscall.WRITE.number) {
       throw new Guest.Unsupported(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s blocked in the system call %s, which the bench does not simulate",
-              node.name(),
-              Syscall.nameOf(number)),
+              node.name(), Syscall.nameOf(number)),
           Guest.Unsupported.USE_PROCESSES);
     }
     if (++fullPipes > MAX_FULL_PIPES) {
@@ -278,12 +276,9 @@ final class Tracer {
       throw new Guest.Breakdown("hung" + where + " and was stopped");
     }
     throw new Guest.Unsupported(
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "%s computed%s for %d s without a system call",
-            node.name(),
-            where,
-            MAX_COMPUTE_MILLIS / 1_000),
+            node.name(), where, MAX_COMPUTE_MILLIS / 1_000),
         "Either the loop never ends, or it waits for another thread while it changes its own variables,"
             + " which the bench cannot interrupt repeatably."
             + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");

@@ -1,7 +1,7 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.text.PlainText;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +63,7 @@ final class GoHooks {
           atStartOf(
               "runtime",
               "timeSleep",
-              String.format(Locale.ROOT, "lockstepRecordSleep(); if ns <= 0 { %s }", POLL)),
+              PlainText.format("lockstepRecordSleep(); if ns <= 0 { %s }", POLL)),
           // These system calls have different signatures on different platforms.
           replace(
               "syscall",
@@ -97,7 +97,7 @@ final class GoHooks {
               atStartOf(
                   "runtime",
                   "selectgo",
-                  String.format(Locale.ROOT, "if block { %s } else { %s }", YIELD, POLL))),
+                  PlainText.format("if block { %s } else { %s }", YIELD, POLL))),
           new Feature(
               "preempt at mutexes",
               atStartOf("sync", "Mutex.Lock", YIELD),

@@ -6,6 +6,7 @@ import glomers.bench.lockstep.GoHooks.Edit;
 import glomers.bench.lockstep.GoHooks.Feature;
 import glomers.bench.lockstep.GoHooks.Hook;
 import glomers.bench.lockstep.GoHooks.Unportable;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -134,11 +134,8 @@ public final class GoOverlay {
       if (!insert(hook, files)) {
         Edit edit = hook.edits().getFirst();
         throw new Mismatch(
-            String.format(
-                Locale.ROOT,
-                "nothing in the package %s matches %s",
-                edit.inPackage(),
-                edit.pattern()));
+            PlainText.format(
+                "nothing in the package %s matches %s", edit.inPackage(), edit.pattern()));
       }
     }
     List<String> lostAbilities = new ArrayList<>();

@@ -11,12 +11,12 @@ import glomers.bench.node.log.RaceFinder;
 import glomers.bench.node.origin.SourceFiles;
 import glomers.bench.plan.Plan;
 import glomers.bench.program.Launch;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -111,8 +111,7 @@ public final class LockstepGoProgram implements ProgramSource {
             return new NodeServer(launch, arguments, ENVIRONMENT, folder, own, true);
           } catch (IOException e) {
             throw new Guest.Unsupported(
-                String.format(
-                    Locale.ROOT, "Cannot start the nodes of %s: %s", launch.file(), e.getMessage()),
+                PlainText.format("Cannot start the nodes of %s: %s", launch.file(), e.getMessage()),
                 Guest.Unsupported.ALTERNATIVES);
           }
         });

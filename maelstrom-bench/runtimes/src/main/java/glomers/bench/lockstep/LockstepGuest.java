@@ -9,6 +9,7 @@ import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.OriginLog;
 import glomers.bench.program.ThreadDecisions;
+import glomers.bench.text.PlainText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -21,7 +22,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -179,12 +179,9 @@ final class LockstepGuest extends StreamGuest {
             world
                 .output()
                 .refusedCall(
-                    String.format(
-                        Locale.ROOT,
+                    PlainText.format(
                         "Cannot simulate %s with the prelude: %s needs %s",
-                        program,
-                        world.output().name(),
-                        readText(length)));
+                        program, world.output().name(), readText(length)));
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
         case 'w' -> {
@@ -199,12 +196,9 @@ final class LockstepGuest extends StreamGuest {
         case 'l' -> answer(pauseNanos(readText(length)));
         case 'r' ->
             throw new Unsupported(
-                String.format(
-                    Locale.ROOT,
+                PlainText.format(
                     "Cannot simulate %s in lockstep: %s %s",
-                    program,
-                    world.output().name(),
-                    readText(length)),
+                    program, world.output().name(), readText(length)),
                 Unsupported.ALTERNATIVES);
         default -> {
           int status = in.readInt();
@@ -276,11 +270,9 @@ final class LockstepGuest extends StreamGuest {
     }
     if (WAITING_THREAD.matcher(trace).find()) {
       throw new Unsupported(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "A thread of %s ran%s for 5 s without blocking, in a busy wait or an endless loop",
-              world.output().name(),
-              place(trace)),
+              world.output().name(), place(trace)),
           "The bench cannot interrupt it repeatably."
               + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
     }

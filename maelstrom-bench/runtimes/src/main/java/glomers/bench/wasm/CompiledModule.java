@@ -1,9 +1,9 @@
 package glomers.bench.wasm;
 
+import glomers.bench.text.PlainText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 import java.util.function.Function;
 import run.endive.compiler.InterpreterFallback;
 import run.endive.compiler.MachineFactoryCompiler;
@@ -111,11 +111,9 @@ record CompiledModule(
     int maxPages = memoryMegabytes * PAGES_PER_MEGABYTE;
     if (wanted.initialPages() > maxPages) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "the module needs %d MB of memory, but --node-memory is %d",
-              Math.ceilDiv(wanted.initialPages(), PAGES_PER_MEGABYTE),
-              memoryMegabytes));
+              Math.ceilDiv(wanted.initialPages(), PAGES_PER_MEGABYTE), memoryMegabytes));
     }
     int pages = Math.min(wanted.maximumPages(), maxPages);
     var compiled =

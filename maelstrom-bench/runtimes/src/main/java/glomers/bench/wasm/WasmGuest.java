@@ -2,13 +2,13 @@ package glomers.bench.wasm;
 
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.StreamGuest;
+import glomers.bench.text.PlainText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -161,8 +161,7 @@ final class WasmGuest extends StreamGuest {
     if (end == null || instance == null || instance.memory() == null) {
       return logged;
     }
-    return String.format(
-            Locale.ROOT,
+    return PlainText.format(
             "%n  It used %.1f of %d MB of memory (--node-memory).",
             (double) instance.memory().pages() / CompiledModule.PAGES_PER_MEGABYTE,
             module.memory().maximumPages() / CompiledModule.PAGES_PER_MEGABYTE)

@@ -1,6 +1,6 @@
 package glomers.bench.client;
 
-import java.util.Locale;
+import glomers.bench.text.PlainText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -26,21 +26,16 @@ public record Invocation(String function, JsonNode input) {
     ValueShape shape = inputs.get(function);
     if (shape == null) {
       return Optional.of(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "ask: unknown operation '%s'; known: %s",
-              function,
-              String.join(", ", new TreeSet<>(inputs.keySet()))));
+              function, String.join(", ", new TreeSet<>(inputs.keySet()))));
     }
     if (shape.isMet().test(input)) {
       return Optional.empty();
     }
     return Optional.of(
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "with is %s, but %s takes %s",
-            input.isNull() ? "missing or null" : input,
-            function,
-            shape.description()));
+            input.isNull() ? "missing or null" : input, function, shape.description()));
   }
 }

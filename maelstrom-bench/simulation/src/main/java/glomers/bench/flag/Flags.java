@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -235,7 +234,7 @@ public final class Flags {
   private static IllegalArgumentException notANumber(Flag flag, Class<?> type, String text) {
     String kind = type == double.class || type == OptionalDouble.class ? "a number" : "an integer";
     return new IllegalArgumentException(
-        String.format(Locale.ROOT, "%s must be %s, not '%s'", name(flag), kind, text));
+        PlainText.format("%s must be %s, not '%s'", name(flag), kind, text));
   }
 
   private static BigDecimal decimal(Object number) {
@@ -272,7 +271,7 @@ public final class Flags {
    */
   public static void require(boolean condition, String sentence, Object... parts) {
     if (!condition) {
-      throw new IllegalArgumentException(String.format(Locale.ROOT, sentence, parts));
+      throw new IllegalArgumentException(PlainText.format(sentence, parts));
     }
   }
 }

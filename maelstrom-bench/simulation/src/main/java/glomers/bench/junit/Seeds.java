@@ -50,6 +50,7 @@ import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.NodeProgram;
@@ -63,7 +64,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -478,13 +478,8 @@ public final class Seeds {
     Path folder = Path.of("target", "simulated", name, seed);
     List<String> lines = new ArrayList<>();
     lines.add(
-        String.format(
-            Locale.ROOT,
-            "%s  %s, seed %s of %s",
-            run.verdict().words(),
-            options.workload(),
-            seed,
-            range()));
+        PlainText.format(
+            "%s  %s, seed %s of %s", run.verdict().words(), options.workload(), seed, range()));
     Optional<Shrunk> shrunk = failure.shrink(_ -> {});
     lines.addAll(
         shrunk

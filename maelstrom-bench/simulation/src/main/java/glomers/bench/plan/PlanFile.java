@@ -20,6 +20,7 @@ import glomers.bench.network.Services;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
 import java.math.BigDecimal;
@@ -31,7 +32,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -464,7 +464,7 @@ public final class PlanFile {
 
   private static void require(boolean condition, String flaw, Object... parts) {
     if (!condition) {
-      throw new PlanFormatException(String.format(Locale.ROOT, flaw, parts));
+      throw new PlanFormatException(PlainText.format(flaw, parts));
     }
   }
 }

@@ -17,7 +17,6 @@ import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -99,13 +98,9 @@ final class Worker {
         throw e;
       }
       throw new PlanFormatException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "At %s, client %d cannot perform the plan's operation '%s' with the input %s. Correct its \"ask\" or \"with\", or remove it.",
-              Seconds.of(run.elapsedNanos()),
-              id,
-              invocation.function(),
-              invocation.input()),
+              Seconds.of(run.elapsedNanos()), id, invocation.function(), invocation.input()),
           e);
     }
   }

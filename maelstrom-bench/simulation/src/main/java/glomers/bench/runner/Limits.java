@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -83,6 +83,6 @@ public record Limits(
   public static String grouped(double limit) {
     int decimals =
         Double.isFinite(limit) ? BigDecimal.valueOf(limit).stripTrailingZeros().scale() : 0;
-    return String.format(Locale.ROOT, "%,." + Math.max(0, decimals) + "f", limit);
+    return PlainText.format("%,." + Math.max(0, decimals) + "f", limit);
   }
 }

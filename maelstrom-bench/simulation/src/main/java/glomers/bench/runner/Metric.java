@@ -72,19 +72,13 @@ public enum Metric {
 
     /** Formats the metric with its limit. */
     public String words() {
-      return String.format(
-          Locale.ROOT,
-          "%s %s, %s%s",
-          name.toLowerCase(Locale.ROOT),
-          value,
-          isKept ? "" : "NOT ",
-          limit);
+      return format(
+          "%s %s, %s%s", name.toLowerCase(Locale.ROOT), value, isKept ? "" : "NOT ", limit);
     }
 
     @Override
     public String toString() {
-      return String.format(
-          Locale.ROOT, "%-24s %10s  %-15s %s", name, value, limit, isKept ? "kept" : "MISSED");
+      return format("%-24s %10s  %-15s %s", name, value, limit, isKept ? "kept" : "MISSED");
     }
   }
 

@@ -11,9 +11,9 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
+import glomers.bench.text.PlainText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -89,12 +89,9 @@ final class LinKvWorkload implements Workload {
     }
     if (concurrency % groupSize != 0) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "lin-kv with %d nodes needs a multiple of %d clients, not %d",
-              options.nodes().size(),
-              groupSize,
-              concurrency));
+              options.nodes().size(), groupSize, concurrency));
     }
     JsonNode key = Json.number(keys[worker / groupSize]);
     if (worker % groupSize < groupSize / 2) {

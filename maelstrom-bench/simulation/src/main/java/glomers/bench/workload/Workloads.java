@@ -1,10 +1,10 @@
 package glomers.bench.workload;
 
 import glomers.bench.options.TestOptions;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.AdditionWorkload.Dialect;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -80,11 +80,9 @@ public final class Workloads {
   public static Workload create(TestOptions options) {
     if (!byName.containsKey(options.workload())) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "unknown workload '%s'; known: %s",
-              options.workload(),
-              String.join(", ", byName.keySet())));
+              options.workload(), String.join(", ", byName.keySet())));
     }
     return byName.get(options.workload()).create().apply(options);
   }

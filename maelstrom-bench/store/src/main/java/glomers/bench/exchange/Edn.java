@@ -1,10 +1,10 @@
 package glomers.bench.exchange;
 
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -201,7 +201,7 @@ public final class Edn {
     int next = next();
     if (next != close && isEnd(next)) {
       String flaw = "found %s, but expected '%s' to close the collection opened on line %d";
-      throw wrong(String.format(Locale.ROOT, flaw, named(next), close, firstLine));
+      throw wrong(PlainText.format(flaw, named(next), close, firstLine));
     }
     return next == close && take() == close;
   }

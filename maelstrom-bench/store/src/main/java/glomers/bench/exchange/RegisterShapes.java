@@ -2,9 +2,9 @@ package glomers.bench.exchange;
 
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -35,8 +35,7 @@ final class RegisterShapes {
     for (Operation operation : nested) {
       if (hasKeys ? !hasKey(operation) : isCas(operation) && !isPair(operation.input())) {
         throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "ambiguous: the %s of process %d has the value %s. Expected %s.",
                 operation.function(),
                 operation.process(),

@@ -2,11 +2,11 @@ package glomers.bench.exchange;
 
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workloads;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,8 +52,7 @@ public final class Vocabulary {
               ? "Try -w " + String.join(" or -w ", fitting.keySet())
               : "No workload has these operations";
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT, "not a history of %s: it has %s. %s.", workload, words(counts), advice));
+          PlainText.format("not a history of %s: it has %s. %s.", workload, words(counts), advice));
     }
     Set<String> known = Workloads.functions(workload);
     counts.keySet().removeAll(known);

@@ -17,6 +17,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Evidence;
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -130,7 +130,7 @@ final class MaelstromRun {
   private static String option(String command, String name, String format) {
     Matcher matcher =
         Pattern.compile("^.* " + name + "[ =]([^ ]+)").matcher(command.split(" -- ", 2)[0]);
-    return matcher.find() ? String.format(Locale.ROOT, format, matcher.group(1)) : "";
+    return matcher.find() ? PlainText.format(format, matcher.group(1)) : "";
   }
 
   private RunVerdict verdict(ObjectNode results) {
@@ -141,8 +141,7 @@ final class MaelstromRun {
       if (validity != Validity.VALID && !said.equals("true")) {
         String word = said.equals("false") ? "invalid" : "unknown";
         String sentence =
-            String.format(
-                Locale.ROOT, "Maelstrom's checker '%s' reports %s.", checker.getKey(), word);
+            PlainText.format("Maelstrom's checker '%s' reports %s.", checker.getKey(), word);
         diagnostics.add(new Diagnostic(Diagnostic.Kind.MAELSTROMS_CHECKER, sentence));
       }
     }

@@ -298,9 +298,7 @@ public record RunFolder(Path path) {
           } catch (JacksonException | IllegalArgumentException | IndexOutOfBoundsException e) {
             if (reader.readLine() != null || hasResults()) {
               throw new IOException(
-                  String.format(
-                      Locale.ROOT, "cannot read line %d of %s: %s", all.size() + 1, file, e),
-                  e);
+                  PlainText.format("cannot read line %d of %s: %s", all.size() + 1, file, e), e);
             }
           }
         }

@@ -19,6 +19,7 @@ import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.seed.CheckedRun;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -178,11 +178,9 @@ public class UnfinishedRun implements RunObserver {
           ProcessHandle.of(process).filter(ProcessHandle::isAlive).map(UnfinishedRun::start);
       if (start.equals(Optional.of(json.required("processStart").asString()))) {
         throw new IOException(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "The run in %s is still running (process %d). Wait for it to finish, or kill it.",
-                run.path(),
-                process));
+                run.path(), process));
       }
       String sentence =
           "the bench was killed during the run, or stopped with an error. Values written just before that may appear to be lost";

@@ -1,8 +1,8 @@
 package glomers.bench.suite;
 
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Validity;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,11 +48,9 @@ public final class ReleasedSearch {
   public Optional<String> note() {
     return worst()
         .map(worst ->
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "  - never-ok: no %s operation succeeded in any seed (%,d tried)",
-                worst.getKey(),
-                worst.getValue()));
+                worst.getKey(), worst.getValue()));
   }
 
   private Optional<Map.Entry<String, Integer>> worst() {

@@ -3,11 +3,11 @@ package glomers.bench.suite;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.Ruling;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
@@ -98,7 +98,7 @@ public final class SuiteTable {
           latency(metrics.medianMillis(), metrics.maxMillis(), limits),
           latency(metrics.operationMedianMillis(), metrics.operationMaxMillis(), Limits.NONE),
           text(Metric.OK.of(metrics), "%.2f %%"),
-          String.format(Locale.ROOT, "%.1f s", seconds));
+          PlainText.format("%.1f s", seconds));
     }
   }
 
@@ -139,9 +139,9 @@ public final class SuiteTable {
       rule += "-".repeat(width + 1) + (i < texts ? "-|" : ":|");
     }
     List<String> lines =
-        new ArrayList<>(List.of(String.format(Locale.ROOT, format, headings.toArray()), rule));
+        new ArrayList<>(List.of(PlainText.format(format, headings.toArray()), rule));
     for (List<String> row : rows) {
-      lines.add(String.format(Locale.ROOT, format, row.toArray()));
+      lines.add(PlainText.format(format, row.toArray()));
     }
     return lines;
   }
@@ -170,6 +170,6 @@ public final class SuiteTable {
   }
 
   private static String text(OptionalDouble value, String format) {
-    return value.isPresent() ? String.format(Locale.ROOT, format, value.getAsDouble()) : "-";
+    return value.isPresent() ? PlainText.format(format, value.getAsDouble()) : "-";
   }
 }

@@ -7,12 +7,12 @@ import glomers.bench.checker.kafka.KeyLog.Batch;
 import glomers.bench.checker.kafka.KeyLog.Position;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -108,7 +108,7 @@ final class KafkaHistory {
       String key = answer.getKey();
       KeyLog log = log(key);
       if (answer.getValue().isNull()) {
-        String field = String.format(Locale.ROOT, "\"msgs\": {\"%s\": null}", key);
+        String field = PlainText.format("\"msgs\": {\"%s\": null}", key);
         NullLists.warn(anomalies, poll, field, "msgs[key] = [][2]int{}, not a nil slice");
       } else if (!answer.getValue().isEmpty()) {
         JsonNode position = positions.path(key);

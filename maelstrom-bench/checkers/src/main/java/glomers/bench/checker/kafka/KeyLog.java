@@ -5,11 +5,11 @@ import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -135,11 +135,9 @@ final class KeyLog {
     Message message = new Message(value, Optional.of(send), offset);
     if (byValue.putIfAbsent(value, message) != null) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "messages must be unique within a key, but %s was sent twice to \"%s\".",
-              value,
-              key));
+              value, key));
     }
     messages.add(message);
     offset.ifPresent(known -> place(message, known, send));

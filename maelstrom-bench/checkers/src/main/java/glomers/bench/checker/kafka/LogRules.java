@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -106,8 +105,7 @@ final class LogRules {
     anomalies.add(
         kind.type,
         at,
-        () ->
-            log.anomaly(kind, about, String.format(Locale.ROOT, kind.words, arguments), evidence));
+        () -> log.anomaly(kind, about, PlainText.format(kind.words, arguments), evidence));
   }
 
   /**
@@ -128,7 +126,7 @@ final class LogRules {
               return log.anomaly(
                   kind,
                   rivals.stream().map(Entry::message).toList(),
-                  String.format(Locale.ROOT, kind.words, part.apply(entry), differences),
+                  PlainText.format(kind.words, part.apply(entry), differences),
                   rivals.stream().map(log.sightings::get).toList());
             });
       }
@@ -184,7 +182,7 @@ final class LogRules {
   /** Describes an unseen message, and the first poll that returned another one at its offset. */
   private Anomaly unseen(Message message) {
     long offset = message.acknowledged.getAsLong();
-    String words = String.format(Locale.ROOT, LogAnomaly.UNSEEN.words, message.value, offset);
+    String words = PlainText.format(LogAnomaly.UNSEEN.words, message.value, offset);
     Operation send = message.send.orElseThrow();
     for (Batch batch : log.batches) {
       for (Entry entry : batch.entries()) {
@@ -207,18 +205,14 @@ final class LogRules {
   private Anomaly lostWrite(Message message, long highestPolled, Operation reader) {
     long offset = message.acknowledged.getAsLong();
     String words =
-        String.format(
-            Locale.ROOT, LogAnomaly.LOST_WRITE.words, message.value, offset, highestPolled);
+        PlainText.format(LogAnomaly.LOST_WRITE.words, message.value, offset, highestPolled);
     List<Operation> operations = new ArrayList<>(List.of(message.send.orElseThrow(), reader));
     Operation first =
         batchesOver(offset).reduce(LogRules::firstToEnd).map(Batch::poll).orElse(reader);
     if (first.completedNanos() < reader.completedNanos()) {
       words +=
-          String.format(
-              Locale.ROOT,
-              "; %s's poll at %s was the first to miss it",
-              first.node(),
-              first.began());
+          PlainText.format(
+              "; %s's poll at %s was the first to miss it", first.node(), first.began());
       operations.addFirst(first);
     }
     return log.anomaly(LogAnomaly.LOST_WRITE, List.of(message), words, operations);
@@ -313,12 +307,9 @@ final class LogRules {
           message.earliestReader.ifPresent(evidence::add);
           int others = skipped.size() - 1;
           String words =
-              String.format(Locale.ROOT, skip.words, reported, next, poll.process())
-                  + String.format(
-                      Locale.ROOT,
-                      ", skipping message %s at offset %d",
-                      message.value,
-                      skipped.firstKey())
+              PlainText.format(skip.words, reported, next, poll.process())
+                  + PlainText.format(
+                      ", skipping message %s at offset %d", message.value, skipped.firstKey())
                   + (others == 0 ? "" : " and " + others + " more");
           return log.anomaly(skip, List.of(message), words, evidence);
         });

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -101,11 +100,9 @@ final class ObjectVerdicts {
   private static JsonNode key(Operation operation) {
     if (!operation.input().isArray() || operation.input().size() != 2) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "The input of the %s is %s, which is not an array of a key and a value",
-              operation.function(),
-              operation.input()));
+              operation.function(), operation.input()));
     }
     return operation.input().get(0);
   }
@@ -143,26 +140,17 @@ final class ObjectVerdicts {
             ? "at " + unplaced.began()
             : "from " + unplaced.began() + " to " + unplaced.ended();
     if (original.isOk()) {
-      return String.format(
-          Locale.ROOT,
+      return PlainText.format(
           "%s's %s %s cannot be linearized: the state could %s",
-          unplaced.node(),
-          Action.of(unplaced).words(),
-          time,
-          possible);
+          unplaced.node(), Action.of(unplaced).words(), time, possible);
     }
     String error =
         original.errorKind() == ErrorKind.NO_SUCH_KEY
             ? "20 (key-does-not-exist)"
             : "22 (precondition-failed)";
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "%s's %s %s failed with error %s, but the value could %s",
-        unplaced.node(),
-        Action.of(original).words(),
-        time,
-        error,
-        possible);
+        unplaced.node(), Action.of(original).words(), time, error, possible);
   }
 
   /**

@@ -7,12 +7,12 @@ import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -149,15 +149,9 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
         String keys =
             key(send) + (lacked.size() == 1 ? "" : " and " + (lacked.size() - 1) + " more keys");
         String lack =
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "returned nothing from offset %d of key %s, although %s had acknowledged message %s with offset %d at %s",
-                position,
-                keys,
-                send.node(),
-                message,
-                offset(send),
-                send.ended());
+                position, keys, send.node(), message, offset(send), send.ended());
         found.add(
             period.side(), poll, lack, lacked, Subject.ofVersion(Json.text(key(send)), message));
       }
@@ -283,8 +277,7 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
         long lowest = lowestOffset(key, assign, commit);
         String later = lowest == commit.offset ? "" : ", and no later commit was below " + lowest;
         String lack =
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "returned committed offset %d for key %s, although %s had acknowledged a commit of offset %d at %s%s",
                 reported.path(key).asLong(0),
                 key,

@@ -12,7 +12,6 @@ import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -72,22 +71,14 @@ public final class StaleReads {
             : PlainText.list(List.copyOf(side.nodes()), MAX_NODES_NAMED) + " had been connected";
     String name = read.function().equals("txn") ? "transaction T" + read.index() : read.name();
     String words =
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "%s's %s at %s %s; %s since %s",
-            read.node(),
-            name,
-            read.began(),
-            first.lack(),
-            nodes,
-            Seconds.of(side.fromNanos()));
+            read.node(), name, read.began(), first.lack(), nodes, Seconds.of(side.fromNanos()));
     if (reads.size() > 1) {
       words +=
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "; stale reads continued until %s (%d more)",
-              reads.getLast().read().ended(),
-              reads.size() - 1);
+              reads.getLast().read().ended(), reads.size() - 1);
     }
     List<Operation> evidence = Stream.concat(first.lacked().stream(), Stream.of(read)).toList();
     return new Anomaly(TYPE, words, evidence).about(first.subject().at(read.node()));

@@ -7,9 +7,9 @@ import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -79,7 +79,7 @@ public record StaleSumChecker(Freshness freshness) implements Checker {
     boolean isExact = bound == known.increments() + known.decrements();
     String limit = isExact ? "" : value < bound ? "at least " : "at most ";
     String text = "returned %d instead of %s%d, the sum of the additions acknowledged up to %s";
-    return Optional.of(String.format(Locale.ROOT, text, value, limit, bound, lastKnown.ended()));
+    return Optional.of(PlainText.format(text, value, limit, bound, lastKnown.ended()));
   }
 
   /** Selects the reads that returned an integer. {@code CounterChecker} reports the other reads. */

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -70,7 +69,7 @@ public record StaleValueChecker(Freshness freshness) implements Checker {
   }
 
   private static String describe(Operation write) {
-    return String.format(
-        Locale.ROOT, "%s (acknowledged by %s at %s)", write.input(), write.node(), write.ended());
+    return PlainText.format(
+        "%s (acknowledged by %s at %s)", write.input(), write.node(), write.ended());
   }
 }

@@ -1,10 +1,10 @@
 package glomers.bench.checker.txn;
 
+import glomers.bench.text.PlainText;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -299,10 +299,7 @@ public enum ConsistencyModel {
     }
     List<String> known = Arrays.stream(values()).map(ConsistencyModel::modelName).toList();
     throw new IllegalArgumentException(
-        String.format(
-            Locale.ROOT,
-            "unknown consistency model \"%s\"; known: %s",
-            name,
-            String.join(", ", known)));
+        PlainText.format(
+            "unknown consistency model \"%s\"; known: %s", name, String.join(", ", known)));
   }
 }

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -135,12 +134,9 @@ final class Convergence {
   }
 
   private static String finalRead(Access read, Access other) {
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "%s ended with %s (T%d)",
-        read.operation.node(),
-        Excerpt.differing(read.value, other.value),
-        read.operation.index());
+        read.operation.node(), Excerpt.differing(read.value, other.value), read.operation.index());
   }
 
   /** Returns the writes that a final read lacks. For a register, any non-null value is accepted. */

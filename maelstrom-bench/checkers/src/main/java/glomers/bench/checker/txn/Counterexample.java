@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -153,19 +152,14 @@ final class Counterexample {
               .filter(key -> other.written(key).isPresent())
               .findFirst();
       if (shared.isPresent() && misses(one, other) && misses(other, one)) {
-        return String.format(
-            Locale.ROOT,
+        return PlainText.format(
             "%s and %s both wrote key %s, but neither saw the other's writes",
-            one,
-            other,
-            shared.get());
+            one, other, shared.get());
       }
     }
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "no execution that satisfies %s can explain the reads of %s",
-        model.modelName(),
-        PlainText.list(found, TxnTable.MAX_LINES));
+        model.modelName(), PlainText.list(found, TxnTable.MAX_LINES));
   }
 
   /**

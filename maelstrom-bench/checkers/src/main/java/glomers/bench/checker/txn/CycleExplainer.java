@@ -13,7 +13,6 @@ import glomers.bench.json.Excerpt;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,8 +94,7 @@ record CycleExplainer(TxnHistory history, Graph graph) {
     }
     return cycle("lost-update", cycle)
         .describedAs(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "%s %s read key %s as %s and then %s it, so %s update",
                 PlainText.list(
                     rivals.stream().map(rival -> rival.author).toList(), TxnTable.MAX_LINES - 1),
@@ -121,15 +119,14 @@ record CycleExplainer(TxnHistory history, Graph graph) {
     boolean isList = history.isOfLists;
     return switch (edge.kind()) {
       case SESSION ->
-          String.format(Locale.ROOT, "c%d ran %s and then %s", from.operation.process(), from, to);
-      case REAL_TIME -> String.format(Locale.ROOT, "%s ended before %s began", from, to);
+          PlainText.format("c%d ran %s and then %s", from.operation.process(), from, to);
+      case REAL_TIME -> PlainText.format("%s ended before %s began", from, to);
       case WR -> {
         String list = isList ? " as " + valueRead(to, later) : "";
-        yield String.format(Locale.ROOT, "%s, which %s read%s", wrote(later), to, list);
+        yield PlainText.format("%s, which %s read%s", wrote(later), to, list);
       }
       case RW ->
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               isList
                   ? "%s, so it precedes %s, which appended %s%s"
                   : "%s, so it precedes %s, which wrote %s%s",
@@ -138,8 +135,7 @@ record CycleExplainer(TxnHistory history, Graph graph) {
               later.value,
               proof(later));
       case WW ->
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               isList
                   ? "%s, which precedes %s's append of %s%s"
                   : "%s, which %s read and then overwrote with %s%s",
@@ -171,15 +167,13 @@ record CycleExplainer(TxnHistory history, Graph graph) {
     Transaction writer = at(edge.from());
     String path = join(causes.stream().map(e -> " -" + relation(e) + "-> " + at(e.to())), "");
     String cause =
-        String.format(
-            Locale.ROOT, "%s precedes it in the inferred order (%s%s)", writer, writer, path);
+        PlainText.format("%s precedes it in the inferred order (%s%s)", writer, writer, path);
     if (causes.size() == 1 && causes.getFirst().kind() == Kind.WR) {
       cause = "it also read one of " + writer + "'s writes";
     } else if (causes.size() == 1 && causes.getFirst().kind() == Kind.SESSION) {
       cause = "the same client had run " + writer;
     }
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "%s, which must precede %s's value %s, because %s read %s although %s",
         wrote(edge.earlier()),
         at(edge.to()),
@@ -191,12 +185,12 @@ record CycleExplainer(TxnHistory history, Graph graph) {
 
   private String wrote(Version version) {
     String words = history.isOfLists ? "%s appended %3$s to key %2$s" : "%s wrote key %s = %s";
-    return String.format(Locale.ROOT, words, version.author, version.key.name, version.value);
+    return PlainText.format(words, version.author, version.key.name, version.value);
   }
 
   String read(Transaction reader, Version version) {
-    return String.format(
-        Locale.ROOT, "%s read key %s as %s", reader, version.key, valueRead(reader, version));
+    return PlainText.format(
+        "%s read key %s as %s", reader, version.key, valueRead(reader, version));
   }
 
   /**
@@ -218,18 +212,14 @@ record CycleExplainer(TxnHistory history, Graph graph) {
       return "";
     } else if (version.place == Version.UNKNOWN) {
       String words = " (the longest list, read by %s, is %s)";
-      return String.format(Locale.ROOT, words, key.longestReader, Excerpt.of(key.longest));
+      return PlainText.format(words, key.longestReader, Excerpt.of(key.longest));
     }
     int first = Math.max(0, version.place - 2);
     int end = Math.min(version.place + 2, key.order.size());
     String around = join(key.order.subList(first, end).stream().map(each -> each.value), ",");
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         " (%s read [%s%s%s])",
-        key.longestReader,
-        first > 0 ? "…," : "",
-        around,
-        end < key.order.size() ? ",…" : "");
+        key.longestReader, first > 0 ? "…," : "", around, end < key.order.size() ? ",…" : "");
   }
 
   private static String relation(Edge edge) {

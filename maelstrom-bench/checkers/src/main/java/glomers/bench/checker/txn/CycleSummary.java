@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -87,8 +86,7 @@ final class CycleSummary {
         && other.witness() != edge.witness()
         && other.later().key == edge.later().key) {
       return List.of(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s and %s both had to see two writes to key %s, but disagree on which is newer: %1$s read %4$s's value, and %2$s read %5$s's",
               at(edge.witness()),
               at(other.witness()),
@@ -97,8 +95,7 @@ final class CycleSummary {
               at(other.to())));
     }
     List<String> sentences = new ArrayList<>();
-    String older =
-        String.format(Locale.ROOT, "; it read %s's value, which must be older", at(edge.to()));
+    String older = PlainText.format("; it read %s's value, which must be older", at(edge.to()));
     for (String miss : misses(at(edge.witness()), edge.earlier(), causes.apply(edge))) {
       sentences.add(miss + older + " (inferred order: " + clauses(rest(edge)) + ")");
       sentences.add(miss + older + " in the order inferred from the other transactions");
@@ -112,11 +109,9 @@ final class CycleSummary {
     if (!history.isOfLists && !read.isInitial()) {
       older =
           edge.later().replaced.contains(read)
-              ? String.format(Locale.ROOT, "; it read the value that %s overwrote", at(edge.to()))
-              : String.format(
-                  Locale.ROOT,
-                  "; it read %s's value, which is older in the inferred order",
-                  read.author);
+              ? PlainText.format("; it read the value that %s overwrote", at(edge.to()))
+              : PlainText.format(
+                  "; it read %s's value, which is older in the inferred order", read.author);
     }
     String ending = older;
     return misses(at(edge.from()), edge.later(), rest(edge)).stream()
@@ -133,22 +128,17 @@ final class CycleSummary {
     Transaction writer = missed.author;
     String miss = didNotSee(reader, missed);
     String brief =
-        String.format(
-            Locale.ROOT, "%s, although %s comes first in the inferred order", miss, writer);
+        PlainText.format("%s, although %s comes first in the inferred order", miss, writer);
     if (path.size() == 1 && path.getFirst().kind() == Kind.WR) {
       Version seen = path.getFirst().later();
-      String partly = String.format(Locale.ROOT, "%s saw %s's %s", reader, writer, write(seen));
+      String partly = PlainText.format("%s saw %s's %s", reader, writer, write(seen));
       if (seen == missed) {
         return List.of(partly + " in one read, but not in another");
       } else if (seen.key == missed.key || isAlsoSeen(reader, missed)) {
         return List.of(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "%s, but one of its reads of key %s missed %s's value %s",
-                partly,
-                missed.key,
-                writer,
-                Excerpt.of(missed.value)));
+                partly, missed.key, writer, Excerpt.of(missed.value)));
       }
       return List.of(partly + ", but not its " + write(missed));
     } else if (writer.endNanos() < reader.operation.invokedNanos() && has(path, Kind.REAL_TIME)) {
@@ -210,25 +200,19 @@ final class CycleSummary {
     Transaction to = at(edge.to());
     Version later = edge.later();
     return switch (edge.kind()) {
-      case SESSION -> String.format(Locale.ROOT, "the same client ran %s before %s", from, to);
-      case REAL_TIME -> String.format(Locale.ROOT, "%s ended before %s began", from, to);
-      case WR -> String.format(Locale.ROOT, "%s saw %s's %s", to, from, write(later));
+      case SESSION -> PlainText.format("the same client ran %s before %s", from, to);
+      case REAL_TIME -> PlainText.format("%s ended before %s began", from, to);
+      case WR -> PlainText.format("%s saw %s's %s", to, from, write(later));
       case RW -> didNotSee(from, later);
       case WW -> {
         if (history.isOfLists) {
           String inferred = later.place == Version.UNKNOWN ? " (inferred order)" : "";
-          yield String.format(
-              Locale.ROOT, "%s appended to key %s after %s%s", to, later.key, from, inferred);
+          yield PlainText.format("%s appended to key %s after %s%s", to, later.key, from, inferred);
         }
         yield edge.isInferred()
-            ? String.format(
-                Locale.ROOT,
-                "%s read key %s from %s instead of %s",
-                at(edge.witness()),
-                later.key,
-                to,
-                from)
-            : String.format(Locale.ROOT, "%s read and overwrote %s's %s", to, from, write(later));
+            ? PlainText.format(
+                "%s read key %s from %s instead of %s", at(edge.witness()), later.key, to, from)
+            : PlainText.format("%s read and overwrote %s's %s", to, from, write(later));
       }
     };
   }
@@ -236,7 +220,7 @@ final class CycleSummary {
   private String didNotSee(Transaction reader, Version missed) {
     String words =
         isAlsoSeen(reader, missed) ? "one of %s's reads missed %s's %s" : "%s did not see %s's %s";
-    return String.format(Locale.ROOT, words, reader, missed.author, write(missed));
+    return PlainText.format(words, reader, missed.author, write(missed));
   }
 
   /**

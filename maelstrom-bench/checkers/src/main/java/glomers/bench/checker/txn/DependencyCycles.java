@@ -9,12 +9,12 @@ import static glomers.bench.checker.txn.Edge.Kind.WW;
 import glomers.bench.checker.txn.Edge.Kind;
 import glomers.bench.checker.txn.Graph.Shape;
 import glomers.bench.json.Excerpt;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -126,8 +126,7 @@ final class DependencyCycles {
         known.add(type);
       } else if (graph.gaveUp()) {
         String reason = "the search for cycles among %d transactions hit its limit";
-        findings.addUndecided(
-            findings.brokenBy(type), String.format(Locale.ROOT, reason, nodes.size()));
+        findings.addUndecided(findings.brokenBy(type), PlainText.format(reason, nodes.size()));
       }
     }
   }
@@ -164,12 +163,9 @@ final class DependencyCycles {
             .anyMatch(step -> step.value.size() == next.place);
     if (isInOrder && next.writer != Version.NOBODY && next.author != updater) {
       String text =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s and then appended to it, but %s's append of %s came in between",
-              explainer.read(updater, read),
-              next.author,
-              Excerpt.of(next.value));
+              explainer.read(updater, read), next.author, Excerpt.of(next.value));
       findings.add("G-cursor", next.subject(), text, updater, next.author, key.longestReader);
     }
   }

@@ -8,7 +8,6 @@ import glomers.bench.history.Operation;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -145,8 +144,7 @@ final class ElleInference {
     findings.add(
         "cyclic-versions",
         Subject.ofVersions(key, values),
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "%s each overwrote a value of key %s that another of them wrote, so none can come first",
             PlainText.list(
                 versions.stream().map(version -> version.author).toList(), TxnTable.MAX_LINES),

@@ -8,11 +8,11 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.Excerpt;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -46,12 +46,9 @@ final class ReadAnomalies {
     Operation operation = transaction.operation;
     if (transaction.hasMalformedRequest) {
       String text =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s acknowledged %s, although the request is not a valid transaction: %s",
-              operation.node(),
-              transaction,
-              Excerpt.of(operation.input()));
+              operation.node(), transaction, Excerpt.of(operation.input()));
       findings.add("malformed-transaction", Subject.NONE, text, transaction);
     }
     if (transaction.hasMalformedReply) {
@@ -65,16 +62,14 @@ final class ReadAnomalies {
     JsonNode request = transaction.operation.input();
     JsonNode reply = transaction.operation.output();
     if (!reply.isArray() || reply.size() != request.size()) {
-      return String.format(
-          Locale.ROOT,
+      return PlainText.format(
           "%s requested %s, but the reply was %s",
           transaction,
           JsonSummary.cut(request.toString(), MAX_JSON_CHARS),
           JsonSummary.cut(reply.toString(), MAX_JSON_CHARS));
     }
     int index = transaction.firstMismatch(history.isOfLists);
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "%s requested the micro-operation %s, but the reply has %s in its place",
         transaction,
         JsonSummary.cut(request.path(index).toString(), MAX_JSON_CHARS),
@@ -91,8 +86,7 @@ final class ReadAnomalies {
       } else if (aborted != null && version.author != null && version.author.operation.isOk()) {
         // T0 appends 1 to x and aborts. T1 appends 2. T2 reads x = [1, 2].
         String text =
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "%s aborted, but key %s kept its element %s, and %s appended %s after it",
                 aborted.author,
                 key,
@@ -146,8 +140,7 @@ final class ReadAnomalies {
           // The version of Elle that Maelstrom uses treats null as an unknown value.
           known.value.isNull() ? AnomalyType.ours(type) : AnomalyType.ofMaelstrom(type),
           Subject.ofVersion(read.key.name, read.value),
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               text,
               read.reader,
               read.key,
@@ -180,8 +173,7 @@ final class ReadAnomalies {
     if (!found.containsAll(appended)) {
       // T0 appends 1 to x and then reads x = [].
       String text =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s appended %s to key %s, but then read %s, which lacks that element",
               read.reader,
               Excerpt.of(
@@ -198,18 +190,15 @@ final class ReadAnomalies {
     JsonNode own = Json.array().addAll(expected);
     String text =
         wasRead
-            ? String.format(
-                Locale.ROOT,
+            ? PlainText.format(
                 "%s read key %s as %s, but its own earlier operations imply %s",
                 read.reader,
                 read.key,
                 Excerpt.differing(read.value, own),
                 Excerpt.differing(own, read.value))
-            : String.format(
-                Locale.ROOT,
+            : PlainText.format(
                 "%s, which does not end with the elements %s that it had appended",
-                words(read, read.value.size()),
-                Excerpt.of(own));
+                words(read, read.value.size()), Excerpt.of(own));
     boolean wasNull = appended.isEmpty() && before.getLast().value.isNull();
     findings.add(
         wasNull ? AnomalyType.ours("unrepeatable-read") : AnomalyType.ofMaelstrom("internal"),
@@ -245,11 +234,9 @@ final class ReadAnomalies {
       // T0 appends 1 to x. T1 reads x = [1, 1].
       JsonNode element = again.getFirst();
       String text =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s, which contains %s more than once",
-              words(read, indexOf(read, element)),
-              Excerpt.of(element));
+              words(read, indexOf(read, element)), Excerpt.of(element));
       findings.add("duplicate-elements", Subject.ofVersion(key.name, element), text, read.reader);
     }
     return versions;
@@ -259,8 +246,7 @@ final class ReadAnomalies {
   private static Anomaly incompatible(Read read) {
     Key key = read.key;
     String text =
-        String.format(
-            Locale.ROOT,
+        PlainText.format(
             "%s read key %s as %s, but %s read it as %s, so they disagree on the order of appends",
             read.reader,
             key,
@@ -324,7 +310,7 @@ final class ReadAnomalies {
     String text =
         words(read, indexOf(read, version.value))
             + ", but "
-            + String.format(Locale.ROOT, flaw, Excerpt.of(version.value));
+            + PlainText.format(flaw, Excerpt.of(version.value));
     findings.add(type, version.subject(), text, shown);
   }
 
@@ -334,11 +320,7 @@ final class ReadAnomalies {
 
   /** Describes a read. A long list is abbreviated to the elements around the index. */
   private static String words(Read read, int index) {
-    return String.format(
-        Locale.ROOT,
-        "%s read key %s as %s",
-        read.reader,
-        read.key,
-        Excerpt.around(read.value, index));
+    return PlainText.format(
+        "%s read key %s as %s", read.reader, read.key, Excerpt.around(read.value, index));
   }
 }

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,13 +94,9 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
 
   private static String acknowledged(Version version) {
     Operation writer = version.author.operation;
-    return String.format(
-        Locale.ROOT,
+    return PlainText.format(
         "%s had acknowledged %s's write of %s at %s",
-        writer.node(),
-        version.author,
-        Excerpt.of(version.value),
-        writer.ended());
+        writer.node(), version.author, Excerpt.of(version.value), writer.ended());
   }
 
   /** The state of checking one history. */
@@ -203,11 +198,8 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       if (read.isInitial()) {
         Version lacked = Collections.max(due, Comparator.comparing(version -> version.number));
         String lack =
-            String.format(
-                Locale.ROOT,
-                "found no value for key %s, although %s",
-                read.key,
-                acknowledged(lacked));
+            PlainText.format(
+                "found no value for key %s, although %s", read.key, acknowledged(lacked));
         staleReads.add(new StaleRead(witness, lack, List.of(lacked)));
       }
       committed(read)
@@ -242,12 +234,9 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       Version read = story.getFirst();
       Version lacked = story.getLast();
       String lack =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "read key %s as %s, although %s (newer in the inferred order)",
-              read.key,
-              Excerpt.of(read.value),
-              acknowledged(lacked));
+              read.key, Excerpt.of(read.value), acknowledged(lacked));
       return new StaleRead(witnesses.get(edge(lacked, read, Kind.WR)), lack, story);
     }
 
@@ -263,8 +252,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       List<String> reads =
           cycle.stream().filter(witnesses::containsKey).map(this::describeRead).toList();
       String words =
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "at least one of these reads of key %s is stale, whichever write is newest: %s",
               Excerpt.of(key),
               PlainText.join(reads.stream().limit(MAX_READS_NAMED), "; ")
@@ -275,13 +263,9 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
 
     private String describeRead(Edge edge) {
       Operation read = witnesses.get(edge).read;
-      return String.format(
-          Locale.ROOT,
+      return PlainText.format(
           "T%d at %s returned %s's value instead of %s's",
-          read.index(),
-          read.node(),
-          edge.later().author,
-          edge.earlier().author);
+          read.index(), read.node(), edge.later().author, edge.earlier().author);
     }
   }
 }

@@ -4,13 +4,13 @@ import glomers.bench.checker.txn.Key.SessionWrites;
 import glomers.bench.checker.txn.Transaction.Step;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -92,13 +92,9 @@ final class TxnHistory {
       Key key = key(step.key);
       if (step.isWrite && key.versions.containsKey(step.value)) {
         throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "values must be unique within a key, but %s %s %s to key %s again",
-                transaction,
-                isOfLists ? "appends" : "writes",
-                step.value,
-                key.name));
+                transaction, isOfLists ? "appends" : "writes", step.value, key.name));
       } else if (step.isWrite) {
         Version version = addVersion(key, step.value, transaction);
         version.writer = version.isAborted() ? Version.NOBODY : transaction.id;

@@ -1,5 +1,6 @@
 package glomers.bench.node.process;
 
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -59,11 +59,9 @@ public final class ProgramFile {
   static Optional<String> obstacle(Path program, byte[] start, String here) {
     if (new String(start, StandardCharsets.ISO_8859_1).startsWith("PK\003\004")) {
       return Optional.of(
-          String.format(
-              Locale.ROOT,
+          PlainText.format(
               "%s is a jar, which cannot run by itself. Set --bin to a script like this instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\"",
-              program,
-              program.toAbsolutePath().normalize()));
+              program, program.toAbsolutePath().normalize()));
     }
     if (isText(start)) {
       return obstacleOfScript(program, new String(start, StandardCharsets.UTF_8))
@@ -73,13 +71,9 @@ public final class ProgramFile {
     return target.equals(here) || COMPATIBLE.contains(target + " on " + here)
         ? Optional.empty()
         : Optional.of(
-            String.format(
-                Locale.ROOT,
+            PlainText.format(
                 "%s is built for %s, but this machine is %s. Rebuild it for this machine (in Go, with GOOS=%s).",
-                program,
-                target,
-                here,
-                here.replace("/", " GOARCH=")));
+                program, target, here, here.replace("/", " GOARCH=")));
   }
 
   // ------------------------------------------------------------------------------------- programs
