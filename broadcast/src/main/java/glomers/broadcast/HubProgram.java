@@ -49,7 +49,7 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
   @Override
   public Node<Request, Gossip> create(Context context, Options options) {
     long maxMessageBytes = options.maxMessageBytes();
-    // In direct mode, the hub's rounds still connect the leaves that cannot reach each other.
+    // In direct mode, the hub still relays the values whose direct push it has missed.
     boolean isDirect = round(options).isZero();
     Duration round = isDirect ? Duration.ofMillis(DEFAULT_ROUND_MILLIS) : round(options);
     HubNode node = newNode.create(context, round, isDirect, maxMessageBytes);

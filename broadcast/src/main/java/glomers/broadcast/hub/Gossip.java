@@ -21,6 +21,13 @@ public sealed interface Gossip extends PeerMessage {
   @JsonTypeName("push")
   record Push(VersionVector known, List<Segment<JsonNode>> segments) implements Gossip {}
 
+  /**
+   * Carries a client's value to all nodes in direct mode, so no receiver relays it. A node that
+   * misses the message gets the value through a pull or a heartbeat.
+   */
+  @JsonTypeName("direct_push")
+  record DirectPush(VersionVector known, List<Segment<JsonNode>> segments) implements Gossip {}
+
   /** Requests the values that the sender is missing, unless they are a large backlog. */
   @JsonTypeName("pull")
   record Pull(VersionVector known) implements Gossip {}

@@ -1,5 +1,6 @@
 package glomers.broadcast.hub;
 
+import glomers.broadcast.hub.Gossip.DirectPush;
 import glomers.broadcast.hub.Gossip.Download;
 import glomers.broadcast.hub.Gossip.Pull;
 import glomers.broadcast.hub.Gossip.Push;
@@ -91,17 +92,13 @@ public final class HubNode implements Node<Request, Gossip> {
     VersionVector before = replica.known();
     replica.add(value);
     if (isDirect) {
-      pushSince(before, context.peers());
+      DirectPush push = new DirectPush(replica.known(), replica.missingChunk(before));
+      context.peers().forEach(peer -> context.send(peer, push));
     } else if (isHub()) {
       relay.relaySince(before);
     } else {
-      pushSince(before, List.of(hub));
+      context.send(hub, new Push(replica.known(), replica.missingChunk(before)));
     }
-  }
-
-  private void pushSince(VersionVector before, List<String> receivers) {
-    Push push = new Push(replica.known(), replica.missingChunk(before));
-    receivers.forEach(receiver -> context.send(receiver, push));
   }
 
   @Override
@@ -109,6 +106,10 @@ public final class HubNode implements Node<Request, Gossip> {
     switch (message.body()) {
       case Push push -> {
         store(message.src(), push.segments());
+        puller.pullIfBehind(message.src(), push.known());
+      }
+      case DirectPush push -> {
+        replica.merge(push.segments()); // sent to all nodes, so it needs no relay
         puller.pullIfBehind(message.src(), push.known());
       }
       case Pull(VersionVector known) ->

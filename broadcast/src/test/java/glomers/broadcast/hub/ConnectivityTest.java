@@ -87,6 +87,33 @@ class ConnectivityTest {
         /* idleMillis= */ 2_601);
   }
 
+  /** Nodes that start together beat together, which hides the longest waits for a heartbeat. */
+  @Tag("integration")
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void a_value_crosses_a_chain_of_five_nodes_that_started_at_different_times(int roundMillis) {
+    Random random = new Random(1);
+    for (int trial = 0; trial < 500; trial++) {
+      ScriptedCluster cluster = hubCluster(/* nodes= */ 5, roundMillis);
+      for (String node : cluster.names()) {
+        cluster.crash(node);
+        cluster.restart(node);
+        cluster.run(Duration.ofMillis(random.nextLong(Heartbeats.INTERVAL_MILLIS)));
+      }
+      cluster.run(MAX_STALENESS);
+      List<String> chain = new ArrayList<>(cluster.names());
+      Collections.shuffle(chain, random);
+      for (int i = 0; i + 2 < chain.size(); i++) {
+        cluster.partition(List.of(chain.get(i)), chain.subList(i + 2, chain.size()));
+      }
+
+      broadcast(cluster, chain.getFirst(), 7);
+      cluster.run(MAX_STALENESS);
+
+      assertThat(read(cluster, chain.getLast())).as("trial %d: %s", trial, chain).contains(7);
+    }
+  }
+
   @Test
   void a_leaf_that_is_cut_off_only_from_the_hub_receives_values_from_another_leaf() {
     var links = List.of(List.of("n0", "n1"), List.of("n1", "n2"));

@@ -7,6 +7,7 @@ import static glomers.core.testing.NodeDriver.to;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.broadcast.Origin;
+import glomers.broadcast.hub.Gossip.DirectPush;
 import glomers.broadcast.hub.Gossip.Pull;
 import glomers.broadcast.hub.Gossip.Push;
 import glomers.broadcast.hub.Gossip.Values;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -112,14 +114,26 @@ final class HubRulesTest {
     assertThat(leaf.takeSent()).isEmpty();
   }
 
-  @Test
-  void in_direct_mode_a_node_pushes_to_all_nodes_at_once() {
-    for (String self : List.of("n0", "n1")) {
-      NodeDriver node = driverOf("hub", self, /* nodes= */ 3, "--round-millis", "0");
-      node.ask(new Broadcast(Origin.of(node).value(1)));
+  @ParameterizedTest
+  @CsvSource({"n0, n1", "n1, n0"})
+  void in_direct_mode_a_node_pushes_to_all_nodes_at_once(String self, String peer) {
+    NodeDriver node = inDirectMode(self);
+    Origin own = Origin.of(node);
+    node.ask(new Broadcast(own.value(1)));
 
-      assertThat(node.takeSent(Push.class)).map(Sent::dest).isEqualTo(node.context().peers());
-    }
+    DirectPush push = new DirectPush(own.upTo(1), own.values(1));
+    assertThat(node.takeSent()).containsExactly(to(peer, push), to("n2", push));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0", "n1"})
+  void neither_the_hub_nor_a_leaf_relays_a_direct_push(String self) {
+    NodeDriver node = inDirectMode(self);
+    node.receive("n2", new DirectPush(n2.upTo(1), n2.values(1)));
+    node.advance(ROUND);
+
+    assertThat(valuesAt(node)).containsExactly(n2.value(1));
+    assertThat(node.takeSent()).isEmpty();
   }
 
   @ParameterizedTest(name = "--round-millis {0}")
@@ -145,6 +159,17 @@ final class HubRulesTest {
     leaf.receiveReply("n0", new Values(n2.upTo(2), n2.values(1, 2)));
     assertThat(valuesAt(leaf)).containsExactly(n2.value(1), n2.value(2));
     assertThat(leaf.takeSent()).isEmpty();
+  }
+
+  @Test
+  void a_direct_push_after_a_lost_one_makes_its_receiver_pull_and_relay_both_values() {
+    NodeDriver node = inDirectMode("n1");
+    node.receive("n2", new DirectPush(n2.upTo(2), n2.values(2)));
+    assertThat(node.takeSent()).containsExactly(to("n2", new Pull(NOTHING)));
+
+    node.receiveReply("n2", new Values(n2.upTo(2), n2.values(1, 2)));
+    node.advance(ROUND);
+    assertThat(node.takeSent()).containsExactly(to("n0", new Push(n2.upTo(2), n2.values(1, 2))));
   }
 
   @Test
@@ -271,6 +296,12 @@ final class HubRulesTest {
     leaf.advance(ROUND);
 
     assertThat(leaf.takeSent()).containsExactly(to("n0", push));
+  }
+
+  private static NodeDriver inDirectMode(String self) {
+    NodeDriver node = driverOf("hub", self, /* nodes= */ 3, "--round-millis", "0");
+    node.takeSent(); // a leaf's first heartbeat
+    return node;
   }
 
   /** Lets the hub stay silent until the leaf has pulled from n2. */
