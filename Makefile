@@ -50,15 +50,15 @@ ftb: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition \
 		--bin broadcast/target/broadcast.jar)
 
-3d: eb-one  # efficient, part 1: short rounds lower the latency
-eb-one: solution-options = --round-millis 30
+3d: eb-one  # efficient, part 1: direct pushes, without rounds, lower the latency
+eb-one: solution-options = --round-millis 0
 eb-one: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
 		--bin broadcast/target/broadcast.jar)
 	$(call check-limits,--messages-per-operation 30 --median-millis 400 --max-millis 600)
 
 3e: eb-two  # efficient, part 2: long rounds save messages
-eb-two: solution-options = --round-millis 900
+eb-two: solution-options = --round-millis 500
 eb-two: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
 		--bin broadcast/target/broadcast.jar)
