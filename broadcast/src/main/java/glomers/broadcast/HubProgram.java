@@ -49,9 +49,8 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
   @Override
   public Node<Request, Gossip> create(Context context, Options options) {
     long maxMessageBytes = options.maxMessageBytes();
-    // In direct mode, the hub still relays the values whose direct push it has missed.
-    boolean isDirect = round(options).isZero();
-    Duration round = isDirect ? Duration.ofMillis(DEFAULT_ROUND_MILLIS) : round(options);
+    Duration round = round(options);
+    boolean isDirect = round.isZero();
     HubNode node = newNode.create(context, round, isDirect, maxMessageBytes);
     return new MemoryLimit<>(context, options, node, new ValueMeter(node.values(), options));
   }

@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <ol>
  *   <li><b>Push.</b> A leaf sends each new value to the hub, whose {@link Relay} sends one batch
- *       per round to all leaves. This is fast, but unreliable.
+ *       per round to all leaves. In <em>direct mode</em>, a node instead sends the value to all
+ *       nodes itself. A push is fast, but unreliable.
  *   <li><b>Pull.</b> A push carries its sender's version vector. If the receiver is still behind,
  *       its {@link Puller} requests the rest, whether the cause was a lost message or a restart.
  *   <li><b>Heartbeat.</b> Silence cannot reveal a cut link, so a leaf's {@link Heartbeats} exchange
@@ -45,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class HubNode implements Node<Request, Gossip> {
 
-  /** A leaf relays values from other leaves to the hub, which those leaves may not reach. */
+  /** A leaf relays to the hub what it gains from an exchange with a leaf that may be cut off. */
   private static final Duration LEAF_ROUND = Duration.ofMillis(100);
 
   private final Context context;

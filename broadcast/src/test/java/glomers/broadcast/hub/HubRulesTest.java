@@ -136,13 +136,22 @@ final class HubRulesTest {
     assertThat(node.takeSent()).isEmpty();
   }
 
-  @ParameterizedTest(name = "--round-millis {0}")
-  @CsvSource({"900, 900", "0, 250"})
-  void an_option_sets_the_round_and_direct_mode_keeps_the_default(String option, long roundMillis) {
-    NodeDriver tuned = driverOf("hub", "n0", /* nodes= */ 3, "--round-millis", option);
+  @Test
+  void in_direct_mode_the_hub_relays_a_repaired_value_at_once() {
+    NodeDriver node = inDirectMode("n0");
+    Push push = new Push(n2.upTo(1), n2.values(1));
+    node.receive("n1", push);
+    node.advance(INSTANT);
+
+    assertThat(node.takeSent()).isEqualTo(toLeaves(push));
+  }
+
+  @Test
+  void an_option_sets_the_length_of_a_round() {
+    NodeDriver tuned = driverOf("hub", "n0", /* nodes= */ 3, "--round-millis", "900");
     Push push = new Push(n1.upTo(1), n1.values(1));
     tuned.receive("n1", push);
-    tuned.advance(Duration.ofMillis(roundMillis).minus(INSTANT));
+    tuned.advance(Duration.ofMillis(900).minus(INSTANT));
     assertThat(tuned.takeSent()).isEmpty();
 
     tuned.advance(INSTANT);
