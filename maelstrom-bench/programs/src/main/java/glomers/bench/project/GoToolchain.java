@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * A release of Go. It is <em>supported</em> if the {@link GoOverlay} has been tested with it.
  *
  * <p>If the overlay does not build, or with Go 1.21, the bench sets {@code GOTOOLCHAIN} to the
- * newest tested release, which Go downloads once. {@code go.mod}, {@code go.work}, the user's own
- * {@code GOTOOLCHAIN} or the network can prevent that.
+ * newest supported release, which Go downloads once. {@code go.mod}, {@code go.work}, the user's
+ * own {@code GOTOOLCHAIN} or the network can prevent that.
  *
  * @param version the release's name, such as {@code go1.23.5}
  * @param system the value of {@code GOOS}
