@@ -63,7 +63,7 @@
     <tests.accessOptions/>
     <!-- This folder holds JUnit's settings. -->
     <maven.test.additionalClasspath>${maven.multiModuleProjectDirectory}/.mvn/tests</maven.test.additionalClasspath>
-    <!-- Further options of the test JVMs. Tools such as JaCoCo set this property. -->
+    <!-- Further options of the test JVMs. ${argLine} has those of -DargLine, and @{argLine} those that a plugin such as JaCoCo sets. -->
     <argLine/>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -77,8 +77,6 @@
     <excludedGroups>integration</excludedGroups>
     <!-- The maximum number of seeds for an assertion that must hold for every seed. Empty means no limit. -->
     <simulated.maxSeeds>1</simulated.maxSeeds>
-    <!-- Prints only each module's failures and its total, instead of every class and stack trace. -->
-    <tests.brief>true</tests.brief>
   </properties>
 
   <dependencyManagement>
@@ -166,10 +164,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${tests.skipSurefire}</skipTests>
-            <statelessTestsetInfoReporter>
-              <disable>${tests.brief}</disable>
-            </statelessTestsetInfoReporter>
-            <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds} @{argLine}</argLine>
+            <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds} ${argLine} @{argLine}</argLine>
             <systemPropertyVariables>
               <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
               <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
@@ -435,7 +430,7 @@
               <!-- Overrides the property that Surefire reads. This expression matches only tests without a tag. -->
               <excludedGroups>none()</excludedGroups>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <argLine>${tests.jvmOptions} @{argLine}</argLine>
+              <argLine>${tests.jvmOptions} ${argLine} @{argLine}</argLine>
               <systemPropertyVariables>
                 <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
                 <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
@@ -520,7 +515,6 @@
       <id>thorough</id>
       <properties>
         <tests.perCore>1.5</tests.perCore>
-        <tests.brief>false</tests.brief>
         <excludedGroups/>
         <simulated.maxSeeds/>
         <tests.skipSurefire>${skipTests}</tests.skipSurefire>
@@ -536,7 +530,6 @@
         </property>
       </activation>
       <properties>
-        <tests.brief>false</tests.brief>
         <excludedGroups/>
         <simulated.maxSeeds/>
         <tests.skipSurefire>${skipTests}</tests.skipSurefire>
