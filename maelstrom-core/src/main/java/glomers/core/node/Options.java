@@ -45,6 +45,11 @@ public final class Options {
     return options;
   }
 
+  /** Returns whether the command line has an option, even with an empty value. */
+  public boolean isGiven(String name) {
+    return values.containsKey(name);
+  }
+
   /** Returns the value of a string option. */
   public String text(String name, String defaultValue) {
     defaults.put(name, defaultValue);

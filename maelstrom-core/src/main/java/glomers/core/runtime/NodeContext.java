@@ -145,6 +145,9 @@ final class NodeContext implements Context {
   @Override
   public <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored) {
     if (!options.hasDisk()) {
+      if (options.isGiven(Journal.OPTION)) {
+        log.emptyDataOption();
+      }
       return Journal.none();
     }
     disk = platform.disk(options.text(Journal.OPTION, ""), self + ".journal");

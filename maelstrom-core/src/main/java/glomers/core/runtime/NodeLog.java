@@ -43,6 +43,11 @@ final class NodeLog {
             + SAMPLE_INIT);
   }
 
+  void emptyDataOption() {
+    platform.log(
+        "warning: --data is empty, so this node stores nothing on disk. Name a folder to keep its data across restarts");
+  }
+
   void warnIfNoMsgId(Message<?> request) {
     if (request.msgId().isEmpty()) {
       platform.log(

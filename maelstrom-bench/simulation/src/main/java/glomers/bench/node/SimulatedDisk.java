@@ -180,7 +180,6 @@ public final class SimulatedDisk implements Disk {
       String sentence = "cannot write " + this + ": " + state.words;
       throw new UncheckedIOException(sentence, new IOException(sentence));
     }
-    var written = new ByteArrayOutputStream();
     if (loop.nowNanos() > syncBeginsNanos) {
       // Writes during a sync wait for the next sync, which covers all writes made by then.
       syncBeginsNanos = Math.max(loop.nowNanos(), safeAtNanos);
@@ -188,10 +187,8 @@ public final class SimulatedDisk implements Disk {
       if (!unsafe.isEmpty() && unsafe.getFirst().safeAtNanos == NEVER) {
         unsafe.set(0, new Change(unsafe.getFirst().bytes, true, safeAtNanos, archive.size()));
       }
-      if (!isNewFile) {
-        written.write('\n');
-      }
     }
+    var written = new ByteArrayOutputStream();
     written.writeBytes(bytes);
     if (isNewFile) {
       written.write('\n');
@@ -233,12 +230,7 @@ public final class SimulatedDisk implements Disk {
    * printed after the node's name.
    */
   String kill() {
-
-    int synced = 0;
-    while (synced < unsafe.size() && unsafe.get(synced).safeAtNanos <= loop.nowNanos()) {
-      store(unsafe.get(synced++), safe);
-    }
-    unsafe.subList(0, synced).clear();
+    storeSyncedBatches();
     int count = unsafe.size();
     long drawn = decisions.decide(Kind.UNSYNCED, 0, 0, 0, random -> random.nextInt(count + 1));
     List<Change> lost = unsafe.subList((int) Math.max(0, count - drawn), count);
@@ -257,6 +249,21 @@ public final class SimulatedDisk implements Disk {
     String all = String.join(" and", losses);
     losses.clear();
     return all;
+  }
+
+  /** Stores the batches whose sync has ended, each followed by the empty line that marks it. */
+  private void storeSyncedBatches() {
+    int synced = 0;
+    while (synced < unsafe.size() && unsafe.get(synced).safeAtNanos <= loop.nowNanos()) {
+      Change change = unsafe.get(synced++);
+      store(change, safe);
+      boolean endsBatch =
+          synced == unsafe.size() || unsafe.get(synced).safeAtNanos != change.safeAtNanos;
+      if (endsBatch && !change.isNewFile) { // a new file already ends with its mark
+        safe.write('\n');
+      }
+    }
+    unsafe.subList(0, synced).clear();
   }
 
   /** Returns the fragments that torn writes of the lost records leave on the disk. */

@@ -3,7 +3,10 @@ package glomers.bench.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.bench.engine.Chance;
+import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.engine.VirtualEventLoop;
 import glomers.bench.fixture.Runs;
 import glomers.bench.json.Json;
 import glomers.bench.junit.Seeds;
@@ -285,5 +288,19 @@ final class SimulatedDiskTest {
             ProgramSource.of(program),
             List.of("--data", "simulated"));
     assertThat(failures(test, Seeds.times(10))).isEmpty();
+  }
+
+  @Test
+  void each_synced_batch_is_marked_although_no_other_batch_follows() {
+    var loop = new VirtualEventLoop();
+    var disk = new SimulatedDisk(loop, "n0");
+    disk.start(Decisions.drawnFrom(new Chance(1)).about("n0"));
+    for (List<String> batch : List.of(List.of("a\n"), List.of("b\n", "c\n"))) {
+      batch.forEach(record -> disk.append(record.getBytes(StandardCharsets.UTF_8)));
+      loop.runUntil(disk.safeAtNanos());
+    }
+    disk.kill();
+
+    assertThat(disk.read()).asString(StandardCharsets.UTF_8).isEqualTo("a\n\nb\nc\n\n");
   }
 }

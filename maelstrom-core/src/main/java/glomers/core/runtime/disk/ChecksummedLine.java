@@ -37,6 +37,13 @@ final class ChecksummedLine {
     return Arrays.equals(line, length, line.length, addTail(checksum), 0, TAIL_BYTES);
   }
 
+  /** Returns whether exactly one extra byte separates a line's checksum from its line feed. */
+  static boolean hasByteAfterChecksum(byte[] line) {
+    int start = Math.max(0, line.length - TAIL_BYTES - 2);
+    return new String(line, start, line.length - start, StandardCharsets.ISO_8859_1)
+        .matches(" [0-9a-f]{8}[^\n]\n");
+  }
+
   /** Returns the length of the content, including the space that follows it. */
   static int contentLength(byte[] line) {
     return line.length - TAIL_BYTES;

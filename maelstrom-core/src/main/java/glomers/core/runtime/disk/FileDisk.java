@@ -47,9 +47,6 @@ public final class FileDisk implements Disk {
   private boolean isClosed;
   private boolean hasWriterEnded;
 
-  /** Whether the file will end with an empty line once the earlier batches are written. */
-  private boolean endsWithEmptyLine;
-
   /** Changes to the journal, and the output that waits for them. */
   private static final class Batch {
     private final List<byte[]> appends = new ArrayList<>();
@@ -171,20 +168,13 @@ public final class FileDisk implements Disk {
     }
     channel.force(false);
     syncFolders(file);
-    write(List.of(EMPTY_LINE).iterator(), channel);
+    markAsSynced();
     channel.force(false);
-    endsWithEmptyLine = true;
   }
 
   @Override
   public synchronized void append(byte[] bytes) {
     awaitWriterWhile(() -> pending.bytes >= MAX_BATCH_BYTES);
-    if (!pending.hasChanges()) {
-      if (!endsWithEmptyLine) {
-        pending.appends.add(EMPTY_LINE);
-      }
-      endsWithEmptyLine = false;
-    }
     pending.appends.add(bytes);
     pending.bytes += bytes.length;
   }
@@ -213,7 +203,6 @@ public final class FileDisk implements Disk {
         pending.appends.clear();
         pending.replacement = replacement;
         isReplacing = true;
-        endsWithEmptyLine = true;
       }
     } catch (IOException e) {
       throw cannotWrite(file, e);
@@ -308,6 +297,7 @@ public final class FileDisk implements Disk {
     if (batch.replacement == null) {
       write(batch.appends.iterator(), channel);
       channel.force(false);
+      markAsSynced();
       return;
     }
     batch.appends.add(EMPTY_LINE);
@@ -321,6 +311,14 @@ public final class FileDisk implements Disk {
       isReplacing = false;
       notifyAll();
     }
+  }
+
+  /**
+   * Appends the empty line that tells recovery not to truncate the records above it. The line needs
+   * no sync of its own: it survives a killed process, and recovery keeps intact records without it.
+   */
+  private void markAsSynced() throws IOException {
+    Channels.newOutputStream(channel).write(EMPTY_LINE);
   }
 
   private static void write(Iterator<byte[]> pieces, FileChannel channel) throws IOException {

@@ -36,17 +36,19 @@ import java.util.zip.CRC32;
  * opens a file in format 1 whose record type belongs to it, and the first call to {@link
  * #compactIfNeeded} converts that file.
  *
- * <p>An empty line, which is not checksummed, marks everything above it as synced. A power failure
- * can corrupt any line below the last empty line. No message depends on those records yet, so
- * recovery truncates the journal at the first corrupt one, and logs that. It syncs the remaining
- * records before the node sends any message. Corruption anywhere else ends the node. In a file
- * without empty lines, only the last line may be incomplete.
+ * <p>An empty line, which is not checksummed, marks everything above it as synced. It is written
+ * before any message that depends on those records. A power failure can corrupt only the unsynced
+ * lines below the last empty line, so recovery truncates the journal at the first corrupt one, and
+ * logs that. It syncs the remaining records before the node sends any message. Corruption anywhere
+ * else ends the node. In a file without empty lines, only the last line may be incomplete.
  *
  * <p>Not thread-safe.
  */
 public final class JournalFile<R extends PeerMessage> implements Journal<R> {
 
   private static final String FORMAT = "maelstrom-core journal ";
+  private static final int NEWEST_FORMAT = 2;
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final long MIN_GROWTH_BYTES = 1 << 20;
 
   private final Disk disk;
@@ -113,11 +115,23 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     if (line.equals(header)) {
       return "";
     }
-    String version = line.replace(FORMAT, "").replaceFirst(",.*", "");
-    throw unusable(
-        line.startsWith(FORMAT) && !List.of("1", "2").contains(version)
-            ? "it was written by a newer release, in format " + version
-            : String.format(Locale.ROOT, "it begins with '%.80s' instead of '%s'", line, header));
+    throw unusable(describeWrongHeader(line));
+  }
+
+  private String describeWrongHeader(String line) {
+    if (line.startsWith(BYTE_ORDER_MARK)) {
+      return "it begins with a byte order mark, which an editor may have added. Remove that mark";
+    }
+    if (line.startsWith(FORMAT)) {
+      if (line.endsWith("\r")) {
+        return "its line ends were changed to CRLF, perhaps by an editor or by Git. Convert them back to LF";
+      }
+      String version = line.substring(FORMAT.length()).replaceFirst(",.*", "");
+      if (version.matches("[0-9]{1,9}") && Integer.parseInt(version) > NEWEST_FORMAT) {
+        return "it was written by a newer release, in format " + version;
+      }
+    }
+    return String.format(Locale.ROOT, "it begins with '%.80s' instead of '%s'", line, header);
   }
 
   /** Replays the records up to the first corrupt line, and truncates the file there. */
@@ -145,7 +159,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     }
     long truncatedBytes = 0;
     for (; line != null; line = reader.nextLine()) {
-      boolean wasSynced = emptyLines > 0 ? isEmpty(line) : isComplete(line);
+      boolean wasSynced = emptyLines > 0 ? hasSyncMark(line) : isComplete(line);
       if (wasSynced) {
         throw unusable("line " + lineNumber + " is corrupt, or an earlier line is missing");
       }
@@ -199,6 +213,11 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
               name));
     }
     return bodies.bind(line, start, ChecksummedLine.contentLength(line) - start, type);
+  }
+
+  /** Also finds an empty line that has joined the record above it, whose line feed is damaged. */
+  private static boolean hasSyncMark(byte[] line) {
+    return isEmpty(line) || ChecksummedLine.hasByteAfterChecksum(line);
   }
 
   private static boolean isEmpty(byte[] line) {

@@ -40,6 +40,7 @@ final class FileDiskTest {
   private static final String FOLDER = "data";
   private static final String PARENT_FOLDER = "";
   private static final Event OUTPUT = new Event(Action.OUTPUT, "");
+  private static final Event MARK = write(JOURNAL);
   private static final byte[] FULL_BATCH = new byte[1 << 20];
 
   @TempDir private Path root;
@@ -70,7 +71,7 @@ final class FileDiskTest {
     disk.append(line("b"));
     acknowledge();
 
-    assertThat(files.takeEvents()).containsExactly(write(JOURNAL), sync(JOURNAL), OUTPUT);
+    assertThat(files.takeEvents()).containsExactly(write(JOURNAL), sync(JOURNAL), MARK, OUTPUT);
   }
 
   @Test
@@ -81,7 +82,7 @@ final class FileDiskTest {
   }
 
   @Test
-  void one_empty_line_separates_each_batch_from_the_durable_lines_before_it() {
+  void one_empty_line_follows_each_synced_batch() {
     disk.replace(line("snapshot"));
     acknowledge();
     disk.append(line("a"));
@@ -90,7 +91,7 @@ final class FileDiskTest {
     disk.append(line("c"));
     disk.close();
 
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("snapshot\n\na\nb\n\nc\n");
+    assertThat(root.resolve(JOURNAL)).content().isEqualTo("snapshot\n\na\nb\n\nc\n\n");
   }
 
   @Test
@@ -156,7 +157,7 @@ final class FileDiskTest {
 
     disk.append(line("a"));
     acknowledge();
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("intact\n\na\n");
+    assertThat(root.resolve(JOURNAL)).content().isEqualTo("intact\n\na\n\n");
   }
 
   @Test
@@ -172,6 +173,7 @@ final class FileDiskTest {
             sync(PARENT_FOLDER),
             write(JOURNAL),
             sync(JOURNAL),
+            MARK,
             OUTPUT);
 
     disk.archive().append(line("second"));
@@ -205,6 +207,7 @@ final class FileDiskTest {
     disk.outputWhenSafe(FULL_BATCH);
     disk.close();
     assertThat(files.takeEvents()).doesNotContain(OUTPUT);
+    assertThat(root.resolve(JOURNAL)).content().as("no mark").isEqualTo("a\n");
   }
 
   @Test
@@ -214,7 +217,8 @@ final class FileDiskTest {
     acknowledge();
 
     assertThat(files.takeEvents())
-        .containsExactly(write(JOURNAL), sync(JOURNAL), write(JOURNAL), sync(JOURNAL), OUTPUT);
+        .containsExactly(
+            write(JOURNAL), sync(JOURNAL), write(JOURNAL), sync(JOURNAL), MARK, OUTPUT);
   }
 
   @Test
@@ -259,7 +263,7 @@ final class FileDiskTest {
     reader.release();
     closing.join();
 
-    assertThat(root.resolve(JOURNAL)).content().endsWith("last\n");
+    assertThat(root.resolve(JOURNAL)).content().endsWith("last\n\n");
   }
 
   @Test

@@ -286,6 +286,7 @@ class JournalTest {
       throws IOException {
     sumAfter(1);
     sumAfter(2, 4, 8);
+    edit("\n\\z", ""); // the power failed before the batch was synced and marked
     edit(what, by);
     assertThat(sumAfter(100)).isEqualTo(left + 100);
     assertThat(sumAfter()).isEqualTo(left + 100);
@@ -308,6 +309,9 @@ class JournalTest {
     "node n0,              node n1,                node n1",
     "records added,        records taken,          records taken",
     "journal 1,            journal 3,              newer release",
+    "journal 1,            journal x,              begins with",
+    "'\n',                 '\r\n',                 changed to CRLF",
+    "^,                    '\uFEFF',               byte order mark",
     "(?s)^.*$,             maelstrom-core jour,    first line is incomplete",
     "^.*,                  hello,                  begins with",
   })
@@ -332,6 +336,14 @@ class JournalTest {
           }
         };
     assertThatThrownBy(() -> run(out, 1)).isInstanceOf(OutOfMemoryError.class);
+  }
+
+  @Test
+  void an_empty_data_option_starts_the_node_with_a_warning() {
+    folder = Path.of("");
+
+    assertThat(sumAfter(3)).isEqualTo(3);
+    assertThat(words.toString(StandardCharsets.UTF_8)).containsOnlyOnce("--data is empty");
   }
 
   @Test
