@@ -11,7 +11,6 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The entry point for a node's {@code main}. It runs a program on STDIN and STDOUT until the input
@@ -59,7 +58,7 @@ public final class Nodes {
    * with 2 if the options are invalid, and with 3 if the node fails.
    */
   public static void run(String[] commandLine, NodeProgram<?, ?> program) {
-    start(commandLine, () -> program);
+    start(commandLine, _ -> program);
   }
 
   /**
@@ -69,14 +68,15 @@ public final class Nodes {
    *     the error and exits
    */
   public static void run(String[] commandLine, Step... steps) {
-    start(commandLine, () -> Step.choose(Help.otherArguments(commandLine), steps));
+    start(commandLine, arguments -> Step.choose(Help.otherArguments(arguments), steps));
   }
 
-  private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
+  private static void start(
+      String[] commandLine, Function<String[], NodeProgram<?, ?>> programFor) {
     if (CAPTURED_PROGRAMS.get() == null) {
-      Launcher.launch(program, commandLine);
+      Launcher.launch(programFor, commandLine);
     } else {
-      CAPTURED_PROGRAMS.get().add(program.get());
+      CAPTURED_PROGRAMS.get().add(programFor.apply(commandLine));
     }
   }
 

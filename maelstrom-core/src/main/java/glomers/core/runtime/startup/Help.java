@@ -7,9 +7,11 @@ import glomers.core.runtime.wire.MessageCodec;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Writes the output of {@code --help}. A node reads its options when it is created, so this class
@@ -69,6 +71,31 @@ public final class Help {
         .append(rows.isEmpty() ? " has no options.\n" : " has these options:\n")
         .append(String.join("", rows))
         .toString();
+  }
+
+  /**
+   * Rejects a lone name, such as {@code --version}. {@link Options#parse} would reject it too, but
+   * cannot tell an unknown option from one that lacks its value.
+   *
+   * @throws IllegalArgumentException if an option has no value
+   */
+  static void rejectOptionWithoutValue(
+      Function<String[], NodeProgram<?, ?>> programFor, String[] commandLine) {
+    List<String> arguments = new ArrayList<>(List.of(otherArguments(commandLine)));
+    if (arguments.size() % 2 == 0) {
+      return;
+    }
+    int index = 0;
+    while (index + 1 < arguments.size() && !arguments.get(index + 1).startsWith("--")) {
+      index += 2;
+    }
+    Options.parse(arguments.subList(0, index)); // reports an earlier error first
+    String name = arguments.remove(index);
+    Options lone = Options.parse(List.of(name, ""));
+    NodeProgram<?, ?> program = programFor.apply(arguments.toArray(String[]::new));
+    optionsOf(program, arguments).defaults().forEach(lone::text); // marks the known options
+    lone.rejectUnknown();
+    throw new IllegalArgumentException(name + " needs a value");
   }
 
   /** Returns the command that started this program, as far as the JVM knows it. */

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Connects a {@link StdioRuntime} to the process: its standard streams, SIGTERM and exit status.
@@ -28,18 +28,23 @@ public final class Launcher {
 
   /**
    * Runs a program until its input ends. With {@code --help}, only prints its steps and options.
+   *
+   * @param programFor returns the program that a command line selects
    */
-  public static void launch(Supplier<NodeProgram<?, ?>> program, String[] arguments) {
+  public static void launch(Function<String[], NodeProgram<?, ?>> programFor, String[] arguments) {
     OutputStream stdout = new FileOutputStream(FileDescriptor.out);
     PrintStream console = System.out;
     System.setOut(System.err); // a library's output must not corrupt the message stream
     try {
+      Help.rejectOptionWithoutValue(programFor, arguments);
       if (Help.isRequested(arguments)) {
-        console.print(Help.text(program.get(), arguments));
+        console.print(Help.text(programFor.apply(arguments), arguments));
         return;
       }
       var stdin = new FileInputStream(FileDescriptor.in);
-      var runtime = new StdioRuntime(program.get(), List.of(arguments), stdin, stdout, System.err);
+      var runtime =
+          new StdioRuntime(
+              programFor.apply(arguments), List.of(arguments), stdin, stdout, System.err);
       var finished = new CountDownLatch(1);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> finishOnSignal(runtime, finished)));
       runtime.run();

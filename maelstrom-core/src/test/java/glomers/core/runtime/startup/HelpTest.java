@@ -1,6 +1,7 @@
 package glomers.core.runtime.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.core.message.EchoVerbs.Request;
 import glomers.core.message.PeerMessage;
@@ -11,6 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a jar prints to a person who starts it by hand. */
 final class HelpTest {
@@ -40,6 +43,29 @@ final class HelpTest {
         .containsPattern("--delay +default: 7")
         .doesNotContain("--size");
     assertThat(help("-h", "--step", "first")).contains("--size").doesNotContain("--delay");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --version              | unknown option --version; known: --step, --delay
+          --verbose --step first | unknown option --verbose; known: --step, --size
+          --step first --size    | --size needs a value
+          --size --step first    | --size needs a value
+          --step                 | --step needs a value
+          first                  | expected an option such as --name, not 'first'
+          """)
+  void an_unknown_flag_is_told_apart_from_an_option_that_lacks_its_value(
+      String commandLine, String error) {
+    Step[] steps = {step("first", "--size"), step("last", "--delay")};
+
+    assertThatThrownBy(() ->
+            Help.rejectOptionWithoutValue(
+                arguments -> Nodes.programOf(words -> Nodes.run(words, steps), arguments),
+                commandLine.split(" ")))
+        .hasMessage(error);
   }
 
   @Test
