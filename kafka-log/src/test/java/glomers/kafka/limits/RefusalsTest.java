@@ -84,8 +84,9 @@ class RefusalsTest {
     log.runMillis(3_000);
 
     assertThat(refusal.is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
-    assertThat(log.await(log.askOrRetry("n1", write, replyType)).error().code())
-        .isEqualTo(refusal.code());
+    ErrorReply repeated = log.await(log.askOrRetry("n1", write, replyType)).error();
+    assertThat(repeated.code()).isEqualTo(refusal.code());
+    assertThat(repeated.text()).contains("with a new msg_id");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package glomers.core.node;
 
 import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
@@ -107,7 +108,14 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
      */
     default void refuse(Message<R> request, RequestFailed refusal) {
       ReplyCache cache = replies().orElseThrow(() -> refusal);
-      cache.once(request, () -> cache.reply(request, refusal.toReply()));
+      ErrorReply error = refusal.toReply();
+      ErrorReply reply =
+          error.is(ErrorCode.TEMPORARILY_UNAVAILABLE)
+              ? new ErrorReply(
+                  ErrorCode.TEMPORARILY_UNAVAILABLE,
+                  error.text() + ". This msg_id stays refused, so send the write with a new msg_id")
+              : error;
+      cache.once(request, () -> cache.reply(request, reply));
     }
 
     /**
