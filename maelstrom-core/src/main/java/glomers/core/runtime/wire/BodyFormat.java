@@ -101,6 +101,12 @@ public final class BodyFormat {
     return null;
   }
 
+  /** Names the field for which {@link #bind} has rejected a request, and what was expected. */
+  Optional<String> explain(
+      JacksonException e, Inbound.RawBody request, Class<? extends Body> type) {
+    return databind(type).explain(e, request, type);
+  }
+
   /** Returns a key that the given type writes, but that the body on a line lacks at any depth. */
   public Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
     return databind(type).missingKey(line, type);

@@ -17,13 +17,18 @@ public final class BodyMeter extends OutputStream {
   private BodyMeter() {}
 
   public static BodyMeter measure(Body body, BodyFormat bodies) {
-    BodyMeter meter = new BodyMeter();
     if (body instanceof EncodedBody encoded) {
-      for (byte next : encoded.json) {
-        meter.write(next);
-      }
-    } else {
-      bodies.encode(body, meter);
+      return measure(encoded.json);
+    }
+    BodyMeter meter = new BodyMeter();
+    bodies.encode(body, meter);
+    return meter;
+  }
+
+  public static BodyMeter measure(byte[] json) {
+    BodyMeter meter = new BodyMeter();
+    for (byte next : json) {
+      meter.write(next);
     }
     return meter;
   }

@@ -82,6 +82,13 @@ final class Completeness {
     return new StreamReadException(null, subject + " is missing or null");
   }
 
+  /** Returns whether a type is a record that has a required component of the given name. */
+  static boolean requires(Class<?> type, String name) {
+    return type.isRecord()
+        && Arrays.stream(type.getRecordComponents())
+            .anyMatch(component -> component.getName().equals(name) && isRequired(component));
+  }
+
   /** A component is required unless an annotation says that its key may be left out. */
   private static boolean isRequired(RecordComponent component) {
     return !component.getAccessor().isAnnotationPresent(JsonIgnore.class)

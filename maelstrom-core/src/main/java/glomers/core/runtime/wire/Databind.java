@@ -153,6 +153,12 @@ public final class Databind {
     }
   }
 
+  /** See {@link BodyFormat#explain}. */
+  Optional<String> explain(
+      JacksonException e, Inbound.RawBody request, Class<? extends Body> type) {
+    return new RequestErrors(binder, request, type).explain(e);
+  }
+
   /** See {@link BodyFormat#missingKey}. */
   Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
     JsonNode received =

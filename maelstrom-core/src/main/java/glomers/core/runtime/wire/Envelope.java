@@ -116,6 +116,6 @@ final class Envelope implements OtherKeys {
   }
 
   Inbound rejected(ErrorCode code, String text) {
-    return new Inbound.Rejected(src, type, msgId, new ErrorReply(code, text));
+    return new Inbound.Rejected(src, dest, type, msgId, new ErrorReply(code, text));
   }
 }

@@ -36,11 +36,12 @@ public sealed interface Inbound {
    * A line that is malformed or has an unknown message type.
    *
    * @param src the sender, or the empty string if it could not be read
+   * @param dest the receiver, or the empty string if it could not be read
    * @param type the message's type, or the empty string if it could not be read
    * @param msgId the ID to reply to, if it could be read
    * @param error the reply to send if the sender and the ID are known
    */
-  record Rejected(String src, String type, OptionalLong msgId, ErrorReply error)
+  record Rejected(String src, String dest, String type, OptionalLong msgId, ErrorReply error)
       implements Inbound {}
 
   /** An unparsed body: a slice of its input line. */

@@ -23,6 +23,17 @@ record JsonLimits(int depth, int numberChars) {
    */
   static final JsonLimits REQUESTS = new JsonLimits(400, 1_000);
 
+  /** Lists these limits for an error message. */
+  String describe() {
+    return "a limit of "
+        + depth
+        + " levels of nesting, "
+        + numberChars
+        + " digits in a number or "
+        + StreamReadConstraints.DEFAULT_MAX_NAME_LEN
+        + " bytes in a key";
+  }
+
   /** Returns a factory whose parsers enforce these limits. */
   JsonFactory factory() {
     return JsonFactory.builder()

@@ -21,6 +21,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.SerializableString;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.io.SerializedString;
 
 /**
@@ -110,7 +113,7 @@ final class JsonMessageCodec implements MessageCodec {
               ? envelope.flaw()
               : Optional.of("unexpected content after the message");
     } catch (JacksonException e) {
-      flaw = Optional.of("not a JSON message: " + reason(e));
+      flaw = Optional.of(describeUnreadable(e, envelope));
     }
     if (length > WireSize.MAX_LINE_BYTES) {
       return tooLarge(envelope, "the line is longer than " + WireSize.MAX_LINE_BYTES);
@@ -151,7 +154,11 @@ final class JsonMessageCodec implements MessageCodec {
       Body body = bodies.bind(bytes, raw.offset(), raw.length(), type, validation);
       return envelope.delivered(body, bytes, offset, length);
     } catch (JacksonException e) {
-      return envelope.malformed("malformed " + envelope.type + ": " + reason(e));
+      // A peer message comes from the program itself, whose author needs Jackson's details.
+      Optional<String> explanation =
+          isRequest(type) ? bodies.explain(e, raw, type) : Optional.empty();
+      return envelope.malformed(
+          "malformed " + envelope.type + ": " + explanation.orElseGet(() -> reason(e)));
     }
   }
 
@@ -196,12 +203,28 @@ final class JsonMessageCodec implements MessageCodec {
             size));
   }
 
+  /** Explains a failure of the first pass. Jackson's own text would name its settings. */
+  private static String describeUnreadable(JacksonException e, Envelope envelope) {
+    if (e instanceof StreamConstraintsException) {
+      JsonLimits limits =
+          Inbound.isClientName(envelope.src) ? JsonLimits.REQUESTS : JsonLimits.PEERS;
+      return "the message exceeds " + limits.describe();
+    } else if (e instanceof InputCoercionException) {
+      return "'msg_id' and 'in_reply_to' must be 64-bit integers";
+    } else if (e instanceof UnexpectedEndOfInputException) {
+      return "not a JSON message: the line ends before its JSON is complete";
+    }
+    String place = e.getLocation() == null ? "" : " near column " + e.getLocation().getColumnNr();
+    return "not a JSON message: invalid syntax" + place;
+  }
+
   private static String reason(JacksonException e) {
-    boolean isFromConstructor = e.getCause() instanceof IllegalArgumentException;
+    boolean isFromConstructor =
+        e.getCause() instanceof IllegalArgumentException && e.getCause().getMessage() != null;
     return shorten(isFromConstructor ? e.getCause().getMessage() : e.getOriginalMessage());
   }
 
-  private static String shorten(String text) {
+  static String shorten(String text) {
     return text.length() <= MAX_QUOTED_CHARS ? text : text.substring(0, MAX_QUOTED_CHARS) + "…";
   }
 

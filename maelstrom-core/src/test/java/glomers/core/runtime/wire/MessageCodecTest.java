@@ -188,7 +188,7 @@ class MessageCodecTest {
       Inbound send = decode(kafka, line.formatted("send", "\"key\":\"" + key + "\",\"msg\":1"));
       Inbound poll = decode(kafka, line.formatted("poll", "\"offsets\":{\"" + key + "\":0}"));
       assertThat(send).hasSameClassAs(poll);
-      if (send instanceof Inbound.Rejected(_, _, _, ErrorReply error)) {
+      if (send instanceof Inbound.Rejected(_, _, _, _, ErrorReply error)) {
         assertThat(error.text()).isEqualTo("malformed send: the key is longer than 50000 bytes");
       }
     }
@@ -306,6 +306,7 @@ class MessageCodecTest {
         .isEqualTo(
             new Inbound.Rejected(
                 "c1",
+                "n1",
                 "echo",
                 OptionalLong.of(3),
                 new ErrorReply(

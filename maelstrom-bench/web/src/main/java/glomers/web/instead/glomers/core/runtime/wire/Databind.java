@@ -2,10 +2,12 @@ package glomers.web.instead.glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
 import glomers.core.runtime.wire.EncodedBody;
+import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.Validation;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 
 /** A stub for the Jackson fallback. In the browser, all bodies are regular and have a codec. */
@@ -21,6 +23,11 @@ public final class Databind {
 
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
     throw noCodec(body);
+  }
+
+  Optional<String> explain(
+      JacksonException e, Inbound.RawBody request, Class<? extends Body> type) {
+    return Optional.empty();
   }
 
   /** Finds no key, because all nodes in the browser run the same program. */
