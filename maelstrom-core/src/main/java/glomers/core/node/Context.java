@@ -55,7 +55,8 @@ public interface Context {
    * ignored, and so are replies to the calls of an earlier incarnation.
    *
    * <p>Each attempt serializes the request again, so a request that may be retried must not hold a
-   * stream.
+   * stream. If this method throws, for example because the request is too large, the call has not
+   * started: nothing is retried, and {@code onResult} is never called.
    *
    * @param replyType the type of a successful reply
    * @param onResult called exactly once with the result. If the policy gives up, the result is

@@ -17,8 +17,6 @@ import glomers.core.node.RequestFailed;
 import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.MessageTypes;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,9 +36,7 @@ public final class NodeHost {
   private final Platform platform;
   private final NodeLog log;
   private final TimerQueue timers = new TimerQueue();
-
-  /** The work for lines that arrived before {@code init}, in order. */
-  private final List<Runnable> deferred = new ArrayList<>();
+  private final EarlyInput earlyInput;
 
   // These fields are null before init.
   private HandlerRunner handlers;
@@ -58,6 +54,7 @@ public final class NodeHost {
     this.options = options;
     this.platform = platform;
     this.log = new NodeLog(platform);
+    this.earlyInput = new EarlyInput(log);
   }
 
   /**
@@ -85,10 +82,10 @@ public final class NodeHost {
     } else if (node != null) {
       dispatch(delivered);
     } else {
-      if (isRequest(message)) {
+      boolean isQueued = earlyInput.offer(delivered, platform.codec().bodies(), this::dispatch);
+      if (isQueued && isRequest(message)) {
         log.requestBeforeInit(message);
       }
-      deferred.add(() -> dispatch(delivered));
     }
   }
 
@@ -132,9 +129,11 @@ public final class NodeHost {
   /** Handles {@code init}: creates the node, and then does the work that has waited for it. */
   private void start(Message<?> message, Init init) {
     log.warnIfNoMsgId(message);
-    if (!init.nodeIds().contains(init.nodeId())
+    if (init.nodeIds() == null
+        || !init.nodeIds().contains(init.nodeId())
         || init.nodeIds().stream().anyMatch(Objects::isNull)) {
-      String text = "malformed init: node_ids must contain this node";
+      String text =
+          "malformed init: 'node_ids' must be an array of strings that contains 'node_id'";
       var error = new ErrorReply(ErrorCode.MALFORMED_REQUEST, text);
       reply(message.dest(), message.src(), message.msgId(), error);
       return;
@@ -147,8 +146,7 @@ public final class NodeHost {
       options.rejectUnknown();
     }
     reply(init.nodeId(), message.src(), message.msgId(), new InitOk());
-    deferred.forEach(Runnable::run);
-    deferred.clear();
+    earlyInput.runAll();
   }
 
   /** Passes a response to the call that waits for it. A memory limit also measures its effect. */
@@ -168,10 +166,12 @@ public final class NodeHost {
       return;
     }
     Runnable replyWithError = () -> reply(context.self(), line.src(), line.msgId(), line.error());
-    if (node == null) {
-      deferred.add(replyWithError); // a reply needs the node's name
-    } else {
+    if (node != null) {
       replyWithError.run();
+    } else if (line.type().equals("init") && !line.dest().isEmpty()) {
+      reply(line.dest(), line.src(), line.msgId(), line.error()); // no other init may follow
+    } else {
+      earlyInput.offer(line, replyWithError); // a reply needs the node's name
     }
   }
 

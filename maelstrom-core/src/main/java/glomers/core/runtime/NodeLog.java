@@ -43,6 +43,13 @@ final class NodeLog {
             + SAMPLE_INIT);
   }
 
+  void tooMuchInputBeforeInit(int limitMib) {
+    platform.log(
+        "the messages that wait for init have reached their limit of "
+            + limitMib
+            + " MiB of heap, so further ones are dropped. Send init first");
+  }
+
   void emptyDataOption() {
     platform.log(
         "warning: --data is empty, so this node stores nothing on disk. Name a folder to keep its data across restarts");

@@ -62,11 +62,11 @@ final class PendingCalls {
     }
     Body prepared = context.prepare(dest, request);
     var call = new Call<>(dest, request, replyType, policy, onResult);
+    call.attempt(prepared); // if this throws, the call has not started
     if (call.isToNode) {
       backlog.add(request, prepared);
     }
     callsByMsgId.put(call.msgId, call);
-    call.attempt(prepared);
   }
 
   /** Completes the call that a response belongs to. Late and duplicate responses are ignored. */
@@ -115,10 +115,10 @@ final class PendingCalls {
 
     void attempt(Body prepared) {
       long waitNanos = Math.min(policy.waitNanos(attempts++, platform.random()), leftNanos());
-      timer = handlers.setTimer(waitNanos, open, this::retry);
       platform.transmit(
           new Message<>(
               context.self(), dest, prepared, OptionalLong.of(msgId), OptionalLong.empty()));
+      timer = handlers.setTimer(waitNanos, open, this::retry);
     }
 
     private void retry() {

@@ -68,6 +68,54 @@ class NodeHostTest {
     assertThat(world.sent.get(1)).contains("\"type\":\"read_ok\",\"in_reply_to\":1");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"c1", "n0"})
+  void input_before_init_is_dropped_beyond_its_limit(String sender) {
+    String key = "[" + "[],".repeat(20_000) + "1]"; // counts as about 4.4 MiB of heap
+    Inbound large = decode(sender, "{\"type\":\"read\",\"msg_id\":1,\"key\":" + key + "}");
+    for (int i = 0; i < 20; i++) {
+      host.receive(large);
+    }
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":2,\"key\":1}");
+
+    assertThat(world.sent)
+        .filteredOn(line -> line.contains("read_ok\",\"in_reply_to\":1"))
+        .hasSize(15);
+    assertThat(world.sent.getLast()).contains("read_ok\",\"in_reply_to\":2");
+    assertThat(world.logged).filteredOn(line -> line.contains("limit of 64 MiB")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c0", "someone"})
+  void a_malformed_init_gets_its_error_at_once(String sender) {
+    receive(sender, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n1\",\"node_ids\":null}");
+
+    assertThat(world.sent)
+        .singleElement()
+        .asString()
+        .contains("\"src\":\"n1\"", "\"code\":12", "'node_ids'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0", "seq-kv"})
+  void a_call_that_throws_has_not_started(String dest) {
+    Read tooLarge =
+        new Read(StringNode.valueOf("x".repeat(MessageEncoder.MAX_MESSAGE_BYTES + (1 << 20))));
+    RetryPolicy forever = RetryPolicy.forever(Duration.ofSeconds(1), Duration.ofSeconds(1));
+    behaviour = (context, _) -> context.call(dest, tooLarge, ReadOk.class, forever, _ -> fail());
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+    world.pass(host, Duration.ofSeconds(5));
+
+    assertThat(world.sent)
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("\"code\":13", "exceeds the limit");
+    assertThat(host.context().backlogBytes()).isZero();
+  }
+
   @Test
   void a_request_without_a_message_id_gets_no_reply() {
     init();
