@@ -10,6 +10,7 @@ import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
 import glomers.core.node.Promises.Durability;
+import glomers.kafka.raft.server.QueueingDelay;
 import java.time.Duration;
 
 /**
@@ -48,7 +49,7 @@ final class Guarantees {
         .alsoTolerating(ONE_WAY, CLOCK, REPETITION, REPETITION_ELSEWHERE, KILL)
         .underKills(Down.MINORITY, Durability.CLUSTER)
         .freshWithin(Duration.ofSeconds(3))
-        .upToLatency(Duration.ofSeconds(1))
+        .upToLatency(QueueingDelay.MAX_LATENCY)
         .withJournal(options);
   }
 }

@@ -22,6 +22,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
+import glomers.kafka.topics.WriteTimeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,9 +75,8 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
   /** A reply that is held back until this node has applied the entry at an offset. */
   private record HeldReply(int offset, Message<?> request, Reply reply) {}
 
-  /** Slightly less than the 5 s that Maelstrom's clients wait. */
-  private static final Duration TIMEOUT = Duration.ofMillis(4_500);
-
+  private static final Duration TIMEOUT =
+      WriteTimeout.forLatency(Guarantees.leader().longestLatency());
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
   private static final Duration FOREVER = Duration.ofDays(36_500);
   private static final ErrorReply NO_QUORUM =
@@ -135,7 +135,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
     Entry entry = new Entry(RequestId.orRandom(request, context), published, consumed);
     if (isLeader()) {
       int offset = append(entry);
-      replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
+      replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)), TIMEOUT);
     } else {
       forward(request, entry);
     }
@@ -150,7 +150,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
     switch (message.body()) {
       case Forward(Entry entry) -> {
         int offset = append(entry);
-        replyWhenApplied(new HeldReply(offset, message, new ForwardOk(offset)));
+        replyWhenApplied(new HeldReply(offset, message, new ForwardOk(offset)), TIMEOUT);
       }
       case Replicate replicate -> context.reply(message, store(replicate));
     }
@@ -171,14 +171,14 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
     }
   }
 
-  private void replyWhenApplied(HeldReply held) {
+  private void replyWhenApplied(HeldReply held, Duration timeout) {
     if (held.offset() < highWaterMark) {
       context.reply(held.request(), held.reply());
       return;
     }
     heldReplies.add(held);
     context.after(
-        TIMEOUT,
+        timeout,
         () -> {
           if (heldReplies.remove(held)) {
             context.reply(held.request(), NO_QUORUM); // the entry stays, and may be committed later
@@ -263,6 +263,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
 
   private void forward(Message<Request> request, Entry entry) {
     Forward forward = new Forward(entry);
+    long startNanos = context.nanoTime();
     context.call(
         leader,
         forward,
@@ -272,7 +273,8 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
           if (result instanceof CallResult.Answered(ForwardOk(int offset))) {
             applyUpTo(offset + 1); // the leader's reply proves that the entry is committed
             // If this copy lacks the entry, waiting for it lets the client read its own write.
-            replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
+            Duration left = TIMEOUT.minusNanos(context.nanoTime() - startNanos);
+            replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)), left);
           } else {
             context.reply(request, result.replyOrTimeout());
           }

@@ -19,6 +19,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
+import glomers.kafka.topics.WriteTimeout;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,7 +47,10 @@ public final class OwnerNode implements Node<Request, OwnerNode.Forward> {
 
   /** Gives up slightly before Maelstrom's clients do, which wait for 5 s. */
   private static final RetryPolicy RETRY =
-      new RetryPolicy(Duration.ofMillis(300), Duration.ofSeconds(1), Duration.ofMillis(4_500));
+      new RetryPolicy(
+          Duration.ofMillis(300),
+          Duration.ofSeconds(1),
+          WriteTimeout.forLatency(Guarantees.owner().longestLatency()));
 
   // These three fields hold only the keys that this node owns.
   final MemoryLog<Send> log;

@@ -236,6 +236,19 @@ class LeaderRulesTest {
   }
 
   @Test
+  void forwarding_a_write_and_waiting_for_its_entry_share_one_timeout() {
+    ScriptedNode follower = step("leader").nodes(3).startOnly("n1");
+    var replies = follower.request(sendOf("k", 6));
+    follower.runMillis(3_000);
+    follower.receiveReply("n0", new ForwardOk(0));
+    follower.runMillis(1_499);
+    assertThat(replies).isEmpty();
+
+    follower.runMillis(2);
+    assertThat(errorCodes(replies)).containsExactly(ErrorCode.TIMEOUT);
+  }
+
+  @Test
   void the_playground_sees_the_roles_the_high_water_mark_and_the_uncommitted_messages() {
     Setup cluster = step("leader").nodes(3);
     ScriptedNode leader = cluster.startOnly("n0");

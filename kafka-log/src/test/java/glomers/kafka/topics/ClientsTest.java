@@ -20,8 +20,11 @@ import glomers.kafka.testing.ScriptedNode;
 import glomers.kafka.testing.Setup;
 import glomers.kafka.topics.Command.NoOp;
 import glomers.kafka.topics.Command.Publish;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks when the leader n0 replies to the client of a write. */
 class ClientsTest {
@@ -63,11 +66,27 @@ class ClientsTest {
     assertThat(n0.requestAgain(sendOf("k", 7))).containsExactly(new SendOk(1));
   }
 
+  @ParameterizedTest
+  @CsvSource({"100, 4500", "400, 4500", "401, 3900", "3000, 3900"})
+  void a_write_times_out_earlier_if_it_may_have_queued_during_a_silence_of_the_peers(
+      int gapMillis, int timeoutMillis) {
+    for (int i = 0; i < 12; i++) {
+      n0.runMillis(gapMillis);
+      n0.receive("n1", peer("n1").storedUpTo(1));
+    }
+    var replies = n0.request(sendOf("k", 7));
+    n0.runMillis(timeoutMillis - 1);
+    assertThat(replies).isEmpty();
+
+    n0.runMillis(2);
+    assertThat(errorCodes(replies)).containsExactly(ErrorCode.TIMEOUT);
+  }
+
   @Test
   void an_applied_write_neither_times_out_nor_counts_as_new() {
     Topics topics = new Topics(new MemoryLog<>(Entry::message, Integer.MAX_VALUE));
     ScriptedNode node = Setup.idle().startOnly("n0");
-    Clients clients = new Clients(node.context(), topics);
+    Clients clients = new Clients(node.context(), topics, () -> Duration.ofSeconds(4));
     Message<Request> request = new Message<>("c1", "n0", sendOf("k", 7));
     Publish command = publish(sendOf("k", 7));
     clients.startWaiting(request, command);

@@ -19,6 +19,7 @@ import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Entry;
 import glomers.kafka.topics.Topics;
+import glomers.kafka.topics.WriteTimeout;
 import java.util.function.Function;
 
 /** Assembles the step. Each part depends only on parts that are created before it. */
@@ -52,7 +53,9 @@ public final class RaftServer {
     var raft = new Raft(context, log, storage, admission, timer, newReplicator);
     var elections = new Elections(context, raft, admission, timer);
     var quorumCheck = new QuorumCheck(raft, admission, timer);
-    var clients = new Clients(context, topics);
+    var queueing = new QueueingDelay(context);
+    var clients =
+        new Clients(context, topics, () -> WriteTimeout.forLatency(queueing.upperBound()));
     var forwarding =
         new Forwarding(context, raft, topics.recentRequests(), clients, options.heartbeat());
     var node =
@@ -63,6 +66,7 @@ public final class RaftServer {
     var ordered = options.splitsBatches() ? new ReorderBuffer(node, log) : node;
     var wrapped = new AdmittingNode(new PollQueue(context, ordered), raft, admission);
     var meter = new RaftMeter(context, topics, clients, segments);
-    return new InstrumentedRaftNode(context, wrapped, topics, raft, timer, meter);
+    return new InstrumentedRaftNode(
+        context, queueing.observing(wrapped), topics, raft, timer, meter);
   }
 }
