@@ -12,7 +12,6 @@ import glomers.core.node.Context;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +48,8 @@ public final class Network {
   private final Decisions decisions;
   private final Map<String, Map<String, Link>> links = new HashMap<>();
   private final Map<String, Inbox> inboxes = new HashMap<>();
-  private final Set<String> departed = new LinkedHashSet<>();
+  private final Map<String, Long> departedAtNanos = new HashMap<>();
+  private final RequestDelays requestDelays = new RequestDelays();
 
   /** Maps each setup client to the name that identifies it in decisions about its messages. */
   private final Map<String, String> setupClients = new HashMap<>();
@@ -156,7 +156,7 @@ public final class Network {
   /** Detaches a receiver, and drops the messages that are still addressed to it. */
   public void detach(String name) {
     inboxes.remove(name);
-    departed.add(name);
+    departedAtNanos.put(name, loop.nowNanos());
   }
 
   /**
@@ -169,7 +169,7 @@ public final class Network {
 
   /** Returns whether a receiver with this name is or was attached. */
   public boolean knows(String name) {
-    return inboxes.containsKey(name) || departed.contains(name);
+    return inboxes.containsKey(name) || departedAtNanos.containsKey(name);
   }
 
   public void setPartition(Partition partition) {
@@ -346,7 +346,13 @@ public final class Network {
       if (nodes.contains(packet.src())
           && Packet.isClient(packet.dest())
           && !setupClients.containsKey(packet.dest())) {
-        statistics.countError(ProtocolError.Kind.LATE, packet.src(), packet.dest());
+        boolean wasDelayed =
+            knows(packet.dest())
+                && requestDelays.explain(packet, departedAtNanos.get(packet.dest()));
+        statistics.countError(
+            wasDelayed ? ProtocolError.Kind.DELAYED_REQUEST : ProtocolError.Kind.LATE,
+            packet.src(),
+            packet.dest());
       }
       report(packet, Fate.GONE);
     } else {
@@ -423,6 +429,9 @@ public final class Network {
         return;
       }
       if (receiver.isThere()) {
+        if (Packet.isClient(packet.src())) {
+          requestDelays.delivered(packet, loop.nowNanos(), latency);
+        }
         report(packet, Fate.DELIVERED);
         receiver.receive(packet);
       } else {

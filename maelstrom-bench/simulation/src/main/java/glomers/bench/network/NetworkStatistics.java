@@ -61,7 +61,14 @@ public final class NetworkStatistics {
        * Two simulated nodes wrote files with the same name. As real processes, they would have
        * written to the same file.
        */
-      SHARED_FILE
+      SHARED_FILE,
+      /** A reply that was late only because the network had delayed its request. */
+      DELAYED_REQUEST;
+
+      /** Returns whether this kind is a reply to a client that had disconnected, for any reason. */
+      public boolean isLateReply() {
+        return this == LATE || this == DELAYED_REQUEST;
+      }
     }
   }
 

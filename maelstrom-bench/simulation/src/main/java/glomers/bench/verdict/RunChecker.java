@@ -436,7 +436,8 @@ public final class RunChecker {
    */
   private void reportTimeout() {
     boolean isReported =
-        !workload.keepsClients() && run.network().error(ProtocolError.Kind.LATE).isPresent();
+        !workload.keepsClients()
+            && run.network().errors().keySet().stream().anyMatch(ProtocolError.Kind::isLateReply);
     if (run.isKnownToBeFaultFree() && !isReported) {
       history.stream()
           .filter(RunChecker::hasTimedOut)
@@ -484,14 +485,16 @@ public final class RunChecker {
             && options.adversity().linkFaults().retryProbability() == 0
             && options.load().patienceSeconds().isEmpty();
     for (ProtocolError.Kind kind : ProtocolError.Kind.values()) {
-      if (kind != ProtocolError.Kind.LATE || canBeLate) {
+      if (!kind.isLateReply() || canBeLate) {
         run.network().error(kind).ifPresent(error -> diagnostics.add(risk(kind, error)));
       }
     }
   }
 
   private Diagnostic risk(ProtocolError.Kind kind, ProtocolError error) {
-    boolean isUnavoidable = kind == ProtocolError.Kind.LATE && causeOfLateTimers().isPresent();
+    boolean isUnavoidable =
+        kind == ProtocolError.Kind.DELAYED_REQUEST
+            || kind == ProtocolError.Kind.LATE && causeOfLateTimers().isPresent();
     return new Diagnostic(
         Diagnostic.Kind.RISKY_ON_MAELSTROM,
         sentence(kind, error),
@@ -534,6 +537,10 @@ public final class RunChecker {
             + stops
             + advice;
       }
+      case DELAYED_REQUEST ->
+          PlainText.format(
+              "A request of %s timed out because it had waited behind a slow message to %s. On Maelstrom, such latencies can fail a correct program",
+              error.object(), node);
       case TWICE ->
           PlainText.format(
               "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves",

@@ -9,6 +9,7 @@ import glomers.bench.verdict.Diagnostic;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
+import glomers.core.message.Message;
 import glomers.core.message.TxnVerbs;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.message.UniqueIdsVerbs;
@@ -18,6 +19,8 @@ import glomers.core.node.KeyValueStore;
 import glomers.core.node.NodeProgram;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +88,45 @@ final class MaelstromParityTest {
     assertThat(run.reasons()).anyMatch(reason -> reason.contains("after its timeout"));
     assertThat(Diagnostic.mayFailOnMaelstrom(run.verdict().warningsAndRisks().keySet()))
         .isEqualTo(mayFail);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, constant,    4500, true",
+    "1000, exponential, 4500, true",
+    "1000, exponential, 3900, false",
+    "3000, exponential,    0, false",
+    "9000, constant,       0, false"
+  })
+  void a_node_must_allow_for_the_mean_latency_but_not_for_a_longer_wait_of_a_request(
+      int latencyMillis, String distribution, int delayMillis, boolean mayFail) {
+    NodeProgram<?, ?> slow =
+        Fixtures.answering(
+            EchoVerbs.Request.class,
+            _ ->
+                (context, request) -> {
+                  EchoOk reply = new EchoOk(((Echo) request.body()).echo());
+                  context.after(
+                      Duration.ofMillis(delayMillis),
+                      () -> {
+                        // The next request waits behind this message, which the node ignores.
+                        context.reply(
+                            new Message<>(
+                                "n0", "n0", reply, OptionalLong.of(1), OptionalLong.empty()),
+                            reply);
+                        context.reply(request, reply);
+                      });
+                });
+    String flags =
+        "--time-limit 200 --latency " + latencyMillis + " --latency-dist " + distribution;
+
+    RunAssertions run = RunAssertions.of(options("echo").with(flags).withSeed(1), slow);
+
+    assertThat(run.reasons())
+        .anyMatch(reason ->
+            reason.contains(mayFail ? "after its timeout" : "waited behind a slow message"));
+    assertThat(run.verdict().warningsAndRisks().keySet())
+        .isEqualTo(mayFail ? Set.of("maelstrom-late") : Set.of());
   }
 
   @Test
