@@ -11,6 +11,7 @@ import tools.jackson.core.JacksonException.Reference;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.exc.InvalidDefinitionException;
@@ -59,28 +60,32 @@ final class RequestErrors {
       return Optional.empty();
     }
     List<Reference> path = e.getPath();
-    boolean isRefusedByConstructor =
-        e instanceof ValueInstantiationException
-            && e.getCause() instanceof IllegalArgumentException;
-    if (path.isEmpty()) {
-      return isRefusedByConstructor ? Optional.empty() : findAbsentField();
-    }
-    String field = nameOf(path);
-    if (isRefusedByConstructor) {
-      return Optional.of(field + " is invalid: " + e.getCause().getMessage());
-    }
+    String field = path.isEmpty() ? "the request" : nameOf(path);
     if (e instanceof StreamConstraintsException) {
       return Optional.of(field + " exceeds " + JsonLimits.REQUESTS.describe());
     }
+    if (isUnreadableToken(e)) {
+      return Optional.of(field + " contains a number that is out of range, or invalid UTF-8");
+    }
+    if (e instanceof ValueInstantiationException
+        && e.getCause() instanceof IllegalArgumentException refusal) {
+      return path.isEmpty()
+          ? Optional.empty()
+          : Optional.of(field + " is invalid: " + refusal.getMessage());
+    }
+    if (path.isEmpty()) {
+      return findAbsentField();
+    }
     JavaType type = typeAt(path);
-    if (isAbsent(path.getFirst().getPropertyName(), type)) {
-      return Optional.of(describeAbsent(field, type));
-    }
-    if (type.hasRawClass(JsonNode.class) && path.size() == 1
-        || e.getCause() instanceof NumberFormatException) {
-      return Optional.of(field + " contains a number or a string that cannot be represented");
-    }
-    return Optional.of(field + " must be " + describe(type));
+    return Optional.of(
+        isAbsent(path.getFirst().getPropertyName(), type)
+            ? describeAbsent(field, type)
+            : field + " must be " + describe(type));
+  }
+
+  /** Recognizes the parser's failure on a value that the first pass has only skipped. */
+  private static boolean isUnreadableToken(JacksonException e) {
+    return e.getClass() == StreamReadException.class && e.processor() instanceof JsonParser;
   }
 
   /** Finds the field that a constructor or {@link Completeness} has missed. */

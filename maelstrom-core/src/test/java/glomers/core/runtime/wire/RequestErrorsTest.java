@@ -112,7 +112,7 @@ final class RequestErrorsTest {
           Kafka     | list_committed_offsets | "keys":["k",null] | 'keys[1]' must be a string
           Broadcast | topology | "topology":{"n0":["n1",2]}   | 'topology.n0[1]' must be a string
           Counter   | add      | "delta":99999999999999999999 | 'delta' must be a 64-bit integer
-          Echo      | echo     | "echo":1e99999999999         | 'echo' contains a number or a string that cannot be represented
+          Echo      | echo     | "echo":1e99999999999         | 'echo' contains a number that is out of range, or invalid UTF-8
           Txn       | txn      | "txn":[5]                    | 'txn[0]' must be an array
           Txn       | txn      | "txn":[["r",1]]              | 'txn[0]' is invalid: an operation must have the form ["r", key, null] or ["w", key, value]
           """)
@@ -151,6 +151,20 @@ final class RequestErrorsTest {
         .hasValue(
             subject
                 + " exceeds a limit of 400 levels of nesting, 1000 digits in a number or 50000 bytes in a key");
+  }
+
+  @Test
+  void a_number_that_fails_before_its_field_is_bound_is_explained_too()
+      throws ClassNotFoundException {
+    MessageCodec codec = codecOf("Echo");
+    String start = "{\"type\":\"echo\",\"echo\":";
+    String padding = " ".repeat(JsonMessageCodec.SHORT_LINE_BYTES); // a long line is measured first
+
+    assertThat(errorOf(codec, start + "9".repeat(1_001) + "}"))
+        .hasValue("malformed echo: the request exceeds " + JsonLimits.REQUESTS.describe());
+    assertThat(errorOf(codec, start + "1e99999999999" + padding + "}"))
+        .hasValue(
+            "malformed echo: the request contains a number that is out of range, or invalid UTF-8");
   }
 
   enum Color {
