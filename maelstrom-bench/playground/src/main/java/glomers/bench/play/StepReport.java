@@ -9,9 +9,9 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Metric;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Workloads;
@@ -57,7 +57,7 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Metric.
    * the measured value is meaningless if a value was lost.
    */
   private static List<Metric.Row> costs(RunVerdict verdict) {
-    List<Metric.Row> rows = Metric.rows(verdict.metrics(), Limits.NONE);
+    List<Metric.Row> rows = Limits.NONE.rows(verdict.metrics());
     if (verdict.validity() != Validity.VALID) {
       rows.replaceAll(row ->
           row.name().equals(Metric.STABLE_MEDIAN.title())

@@ -4,12 +4,12 @@ import static glomers.bench.text.PlainText.constant;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
-import glomers.bench.runner.Metric;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -36,7 +36,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
       DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm", Locale.ROOT);
 
   public static Overview of(StoredRun run) throws IOException {
-    List<Metric.Row> metrics = Metric.rows(StoredRun.metrics(run.results()), run.folder().limits());
+    List<Metric.Row> metrics = run.folder().limits().rows(StoredRun.metrics(run.results()));
     return new Overview(
         harness(run), UserText.cut(sentence(run, metrics), MAX_SENTENCE_CHARS), metrics);
   }

@@ -4,10 +4,10 @@ import static glomers.bench.text.PlainText.label;
 import static java.util.Comparator.comparing;
 
 import glomers.bench.page.Html;
-import glomers.bench.runner.Metric;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;

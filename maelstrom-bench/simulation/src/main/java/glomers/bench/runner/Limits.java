@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public record Limits(
     return new Limits(OptionalDouble.empty(), medianMillis, maxMillis);
   }
 
-  OptionalDouble to(Metric metric) {
+  private OptionalDouble to(Metric metric) {
     return switch (metric) {
       case MESSAGES -> messagesPerOperation;
       case STABLE_MEDIAN -> medianMillis;
@@ -67,9 +68,28 @@ public record Limits(
     };
   }
 
+  /** Returns the metrics that were measured or have a limit. */
+  public List<Metric.Row> rows(RunMetrics metrics) {
+    List<Metric.Row> rows = new ArrayList<>();
+    for (Metric metric : Metric.values()) {
+      OptionalDouble value = metric.of(metrics);
+      OptionalDouble limit = to(metric);
+      if (value.isPresent() || limit.isPresent()) {
+        rows.add(
+            new Metric.Row(
+                metric.title(),
+                value.isPresent() ? metric.text(value) : "none",
+                limit.isPresent() ? "below " + grouped(limit.getAsDouble()) + metric.unit() : "",
+                limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
+                metric.meaning()));
+      }
+    }
+    return rows;
+  }
+
   /** Returns the metrics that have a limit. */
   public List<Metric.Row> compare(RunMetrics metrics) {
-    return Metric.rows(metrics, this).stream().filter(row -> !row.limit().isEmpty()).toList();
+    return rows(metrics).stream().filter(row -> !row.limit().isEmpty()).toList();
   }
 
   public boolean areKept(RunMetrics metrics) {

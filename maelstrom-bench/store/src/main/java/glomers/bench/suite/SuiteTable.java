@@ -1,9 +1,9 @@
 package glomers.bench.suite;
 
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Metric;
 import glomers.bench.runner.Ruling;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;

@@ -3,12 +3,12 @@ package glomers.bench.suite;
 import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.runner.Metric;
 import glomers.bench.runner.RunSummary;
 import glomers.bench.runner.Tally;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;

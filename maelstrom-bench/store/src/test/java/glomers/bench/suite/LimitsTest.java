@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Metric;
 import glomers.bench.store.StoredRun;
+import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import java.io.IOException;
 import java.nio.file.Files;

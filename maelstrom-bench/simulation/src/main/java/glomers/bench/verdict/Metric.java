@@ -1,9 +1,7 @@
-package glomers.bench.runner;
+package glomers.bench.verdict;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.verdict.RunMetrics;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -82,24 +80,14 @@ public enum Metric {
     }
   }
 
-  /** Returns the metrics that were measured or have a limit. */
-  public static List<Row> rows(RunMetrics metrics, Limits limits) {
-    List<Row> rows = new ArrayList<>();
-    for (Metric metric : values()) {
-      OptionalDouble value = metric.of(metrics);
-      OptionalDouble limit = limits.to(metric);
-      if (value.isPresent() || limit.isPresent()) {
-        String unit = metric.format.replaceFirst("[^ ]*", "");
-        rows.add(
-            new Row(
-                metric.title,
-                value.isPresent() ? metric.text(value) : "none",
-                limit.isPresent() ? "below " + Limits.grouped(limit.getAsDouble()) + unit : "",
-                limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
-                metric.meaning));
-      }
-    }
-    return rows;
+  /** Returns how the metric is measured, in whole sentences. */
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Returns the text that follows a number, such as {@code " ms"}; empty for a plain number. */
+  public String unit() {
+    return format(format.replaceFirst("[^ ]*", ""));
   }
 
   public String title() {
