@@ -22,12 +22,12 @@ BUILT_MODULES := $(MODULES:%=target/built-%)
 
 # Only this complete build trains the bench's ahead-of-time cache, so it runs again if another build replaced the bench's jar.
 target/built: $(BENCH_SOURCES) $(wildcard $(BENCH)) | need-jdk
-	@echo "Building all programs. This takes about a minute, or up to three minutes the first time."
+	@echo "Building all programs. This takes about a minute, or up to three minutes the first time." | $(wrap-prose)
 	$(call build-with,package -DskipTests)
 	@mkdir -p target && touch target/built-bench $(BUILT_MODULES) $@
 
 target/built-bench: $(BENCH_SOURCES) | need-jdk
-	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time."
+	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time." | $(wrap-prose)
 	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make)
 	@mkdir -p target && touch $@
 

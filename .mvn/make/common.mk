@@ -12,6 +12,9 @@ quoted = '$(subst ','\'',$(1))'
 shell-syntax := ' " ` ( ) & ; | < > \ $$
 word-of-shell = $(if $(strip $(foreach c,$(shell-syntax),$(findstring $(c),$(1))))$(word 2,$(1)),$(quoted),$(1))
 
+# Breaks the lines of its input between words, but only for a terminal.
+wrap-prose = if [ -t 1 ] && command -v fmt > /dev/null; then fmt -w 80; else cat; fi
+
 # Finds a program on the PATH. The semicolon makes GNU make 4.2 start a shell, which `command` needs.
 on-path = $(shell command -v $(1);)
 
@@ -36,6 +39,7 @@ name-of = $(call column,$(1),1)
 challenge-of = $(firstword $(subst -, ,$(call name-of,$(1))))
 flags-of = $(call column,$(1),2)
 limits-of = $(call column,$(1),3)
+title-of = $(call column,$(1),4)
 module-of = $(word 2,$(call column,$(1),7))
 simpler-step-of = $(word 3,$(call column,$(1),7))
 node-options-of = $(call column,$(1),8)

@@ -62,7 +62,7 @@ without-program = $(filter-out --bin %.jar,$(1))
 
 define maelstrom-test
 $(call need-harness,$(call without-program,$(1)))
-@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))"
+@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | $(wrap-prose)
 $(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))
 endef
 

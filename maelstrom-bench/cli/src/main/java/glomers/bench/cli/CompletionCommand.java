@@ -22,7 +22,12 @@ final class CompletionCommand extends Subcommand {
         Main.program(new Session(terminal, session.errors(), List.of(), session.limitClock()));
     // Unhide the course command, because picocli omits hidden commands from the script.
     program.getSubcommands().get(CourseCommand.NAME).getCommandSpec().usageMessage().hidden(false);
-    AutoComplete.bash(program.getCommandName(), program).lines().forEach(this::print);
+    // Picocli turns off Bash's fallback to file names, and offers files only for arguments of the
+    // type Path. A challenge's program and a node's arguments are strings, so keep the fallback.
+    AutoComplete.bash(program.getCommandName(), program)
+        .lines()
+        .filter(line -> !line.endsWith("compopt +o default"))
+        .forEach(terminal::printVerbatim);
     return 0;
   }
 }

@@ -36,7 +36,7 @@ public final class CommandText {
    * Returns the command that starts the bench. The executable jar's launcher stores the name under
    * which it was invoked in a system property.
    */
-  private static String program() {
+  static String program() {
     String classPath =
         System.getProperty("glomers.program", System.getProperty("java.class.path", ""));
     Path jar = Path.of(classPath);

@@ -1,16 +1,22 @@
 package glomers.bench.terminal;
 
 import glomers.bench.text.PlainText;
+import glomers.bench.text.UserText;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The bench's console output. It uses colours and a live progress line only on a terminal. */
+/**
+ * The bench's console output. It uses colours, word wrapping and a live progress line only on a
+ * terminal.
+ */
 public final class Terminal {
 
   private static final String ERASE_LINE = "\r\u001b[K";
@@ -30,14 +36,31 @@ public final class Terminal {
    */
   private static final int MANY_OPERATIONS = 1_000_000;
 
+  private static final int DEFAULT_COLUMNS = 80;
+
+  /** A progress line leaves room for an ellipsis, the echo of Ctrl-C and the cursor. */
+  private static final int PROGRESS_MARGIN = 4;
+
+  /** These keep a progress line in one row even if the window has become narrower. */
+  private static final String AUTOWRAP_OFF = "\u001b[?7l";
+
+  private static final String AUTOWRAP_ON = "\u001b[?7h";
+
   private final PrintStream out;
   private final boolean isStandardOutput;
   private final boolean isInteractive;
   private final boolean hasColor;
+  private final int columns;
   private boolean isLineOpen;
+  private boolean isExiting;
 
   public Terminal(PrintStream out, boolean isInteractive, boolean hasColor) {
+    this(out, isInteractive, hasColor, DEFAULT_COLUMNS);
+  }
+
+  private Terminal(PrintStream out, boolean isInteractive, boolean hasColor, int columns) {
     this.out = out;
+    this.columns = columns;
     this.isStandardOutput = out == System.out; // loading a Java node later replaces System.out
     this.isInteractive = isInteractive;
     this.hasColor = hasColor;
@@ -45,7 +68,27 @@ public final class Terminal {
 
   public static Terminal standard() {
     Console console = System.console();
-    return of(System.out, console != null && console.isTerminal(), System.getenv());
+    Terminal detected = of(System.out, console != null && console.isTerminal(), System.getenv());
+    if (!detected.isInteractive) {
+      return detected;
+    }
+    var terminal = new Terminal(System.out, true, detected.hasColor, windowColumns());
+    Runtime.getRuntime().addShutdownHook(new Thread(terminal::endProgress));
+    return terminal;
+  }
+
+  /** Asks {@code stty} for the width of the window, because the JDK has no API for it. */
+  private static int windowColumns() {
+    var stty =
+        new ProcessBuilder("stty", "size")
+            .redirectInput(Redirect.INHERIT)
+            .redirectError(Redirect.DISCARD);
+    try (var output = stty.start().inputReader()) {
+      int columns = Integer.parseInt(output.readAllAsString().strip().replaceFirst(".* ", ""));
+      return columns > PROGRESS_MARGIN ? columns : DEFAULT_COLUMNS;
+    } catch (IOException | NumberFormatException e) {
+      return DEFAULT_COLUMNS;
+    }
   }
 
   /**
@@ -74,25 +117,55 @@ public final class Terminal {
   }
 
   /**
-   * Prints a permanent line. Line breaks and control characters are escaped, because the text may
-   * come from a node.
+   * Prints a permanent line, and {@linkplain WordWrap wraps} it on a terminal. Line breaks and
+   * control characters are escaped, because the text may come from a node.
    */
-  public synchronized void println(String line) {
+  public void println(String line) {
+    print(isInteractive ? WordWrap.rows(escaped(line), columns) : List.of(escaped(line)));
+  }
+
+  /** Prints a line that is not prose, such as a node's output. It is escaped, but never wrapped. */
+  public void printVerbatim(String line) {
+    print(List.of(escaped(line)));
+  }
+
+  private String escaped(String line) {
+    Matcher painted = PAINTED.matcher(line);
+    int ours = hasColor && painted.lookingAt() ? painted.end() : 0;
+    return line.substring(0, ours) + PlainText.line(line.substring(ours));
+  }
+
+  private synchronized void print(List<String> rows) {
     if (isLineOpen) {
       out.print(ERASE_LINE);
       isLineOpen = false;
     }
-    Matcher painted = PAINTED.matcher(line);
-    int ours = hasColor && painted.lookingAt() ? painted.end() : 0;
-    out.println(line.substring(0, ours) + PlainText.line(line.substring(ours)));
+    rows.forEach(out::println);
     out.flush();
   }
 
-  /** Shows a progress line. On a terminal, the next line overwrites it. */
+  /**
+   * Shows a progress line. On a terminal, the next line overwrites it, so it is truncated to one
+   * row.
+   */
   public synchronized void progress(String line) {
-    out.print(isInteractive ? ERASE_LINE + line : line + System.lineSeparator());
+    if (!isInteractive) {
+      out.println(line);
+    } else if (!isExiting) {
+      isLineOpen = true;
+      out.print(
+          ERASE_LINE
+              + AUTOWRAP_OFF
+              + UserText.cut(PlainText.line(line), columns - PROGRESS_MARGIN)
+              + AUTOWRAP_ON);
+    }
     out.flush();
-    isLineOpen = isInteractive;
+  }
+
+  /** Erases the progress line for good, for example after Ctrl-C. */
+  synchronized void endProgress() {
+    isExiting = true;
+    print(List.of());
   }
 
   /**
@@ -144,6 +217,6 @@ public final class Terminal {
    * Prints a child's output until the child exits. Does nothing if the child inherited the streams.
    */
   public void relayOutput(Process process) {
-    process.inputReader().lines().forEach(this::println);
+    process.inputReader().lines().forEach(this::printVerbatim);
   }
 }

@@ -477,6 +477,11 @@ final class CourseCommandTest {
     assertThat(complete(script, "3")).contains("3a", "3e").doesNotContain("4");
     assertThat(complete(script, "3c --wat")).containsExactly("--watch");
     assertThat(complete(script, "sw")).containsExactly("swarm");
+    assertThat(script)
+        .content()
+        .as("the fallback to file names")
+        .contains(" -o default maelstrom-bench")
+        .doesNotContain("+o default");
   }
 
   private static List<String> complete(Path script, String words) throws IOException {

@@ -2,7 +2,11 @@ package glomers.bench.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class TerminalTest {
@@ -30,5 +34,40 @@ final class TerminalTest {
     Terminal dumb = terminal(true, Map.of("TERM", "dumb"));
     assertThat(dumb.hasColor()).isFalse();
     assertThat(dumb.isInteractive()).isFalse();
+  }
+
+  private static String output(boolean isInteractive, Consumer<Terminal> action) {
+    var bytes = new ByteArrayOutputStream();
+    action.accept(
+        new Terminal(new PrintStream(bytes, true, StandardCharsets.UTF_8), isInteractive, false));
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void only_prose_is_wrapped_and_only_on_a_terminal() {
+    String line = "word ".repeat(20).strip();
+    assertThat(output(true, terminal -> terminal.println(line))).hasLineCount(2);
+    assertThat(output(true, terminal -> terminal.printVerbatim(line))).hasLineCount(1);
+    assertThat(output(false, terminal -> terminal.println(line))).hasLineCount(1);
+  }
+
+  @Test
+  void a_progress_line_is_truncated_to_one_row() {
+    assertThat(output(true, terminal -> terminal.progress("x".repeat(200))))
+        .contains("x…")
+        .doesNotContain("x".repeat(78));
+  }
+
+  @Test
+  void no_progress_line_remains_when_the_bench_exits() {
+    String output =
+        output(
+            true,
+            terminal -> {
+              terminal.progress("first");
+              terminal.endProgress();
+              terminal.progress("second");
+            });
+    assertThat(output).contains("first").endsWith("\r\u001b[K");
   }
 }

@@ -19,7 +19,6 @@ import glomers.bench.swarm.Guarantees;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +41,6 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   private static final int MAX_SHORT_OPERATIONS = 1_000;
   private static final int MAX_GUARANTEE_LINES = 2;
-
-  /** A terminal cannot erase a progress line that has wrapped. */
-  private static final int MAX_PROGRESS_CHARS = 78;
 
   /**
    * Saves a failed run, and explains it below its verdict.
@@ -213,8 +209,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     if (!failure.spec().isSimulated()
         && failure.canShrink()
         && Shrinker.canShrink(failure.run().orElseThrow())) {
-      terminal.progress(
-          "  shrinking with processes, which can take over a minute; --no-shrink skips it");
+      terminal.progress("  shrinking with processes can take over a minute; --no-shrink skips it");
     }
     return shrinkWithProgress(failure);
   }
@@ -230,7 +225,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     if (terminal.isInteractive()) {
       String reason = failure.summary().reason().lines().findFirst().orElse("");
       String line = attempts == 0 ? "  " + reason : "  shrinking, run " + attempts + ": " + reason;
-      terminal.progress(UserText.cut(PlainText.line(line), MAX_PROGRESS_CHARS));
+      terminal.progress(line);
     }
   }
 

@@ -17,7 +17,9 @@ public record LogPrinter(Terminal terminal, TestFlags flags, String prefix) impl
 
   @Override
   public LogSink openLog(String node) {
-    return flags.logStderr ? line -> terminal.println(prefix + node + ": " + line) : LogSink.NONE;
+    return flags.logStderr
+        ? line -> terminal.printVerbatim(prefix + node + ": " + line)
+        : LogSink.NONE;
   }
 
   @Override
@@ -25,7 +27,7 @@ public record LogPrinter(Terminal terminal, TestFlags flags, String prefix) impl
     boolean isSent = fate == Fate.PENDING;
     if (isSent ? flags.logNetSend : fate == Fate.DELIVERED && flags.logNetRecv) {
       String json = new String(packet.json(), StandardCharsets.UTF_8);
-      terminal.println(prefix + (isSent ? "send " : "recv ") + json);
+      terminal.printVerbatim(prefix + (isSent ? "send " : "recv ") + json);
     }
   }
 }
