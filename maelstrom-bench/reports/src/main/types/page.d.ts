@@ -125,6 +125,8 @@ declare function byId(id: string): HTMLElement;
 declare function element(tag: string, attributes?: Record<string, unknown>, ...children: Child[]): HTMLElement;
 declare function svgElement(tag: string, attributes?: Record<string, unknown>, ...children: Child[]): SVGElement;
 declare function button(text: string, action: () => unknown, attributes?: Record<string, unknown>): HTMLButtonElement;
+declare function table(headings: string[], rows: Child[][]): HTMLElement;
+declare function themeColor(name: string): string;
 declare const Format: {
   count(value: number): string;
   plural(count: number, thing: string): string;
@@ -132,6 +134,14 @@ declare const Format: {
   value(value: unknown, maxChars?: number): string;
 };
 declare const Words: { answered(operation: Operation): string };
+
+// plots.js
+declare const FLOOR_MILLIS: number;
+declare function chart(run: object, timeline: object, canvas: HTMLElement, type: string, datasets: object[], yAxis: object, tooltip: object): object;
+declare function point(nanos: number, tookNanos: number): { x: number; y: number };
+declare function thinned<T>(run: object, items: T[], name: string, pointOf: (item: T) => { x: number; y: number }): object[];
+declare function labelled(millis: number): string;
+declare function atLeastADecade(scale: { min: number; max: number }): void;
 
 // timeline.js
 declare class Timeline {

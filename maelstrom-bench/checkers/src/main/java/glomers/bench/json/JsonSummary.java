@@ -48,6 +48,9 @@ public final class JsonSummary {
       String more = json.size() > MAX_FIELDS ? " …" : "";
       return cut("{" + fields(json.properties().stream()) + more + "}");
     }
+    if (json.isIntegralNumber() || json.isBoolean()) {
+      return cut(json.asString()); // much faster than toString, and a report formats every message
+    }
     return cut(WORD.matcher(bare(json)).matches() ? bare(json) : json.toString());
   }
 

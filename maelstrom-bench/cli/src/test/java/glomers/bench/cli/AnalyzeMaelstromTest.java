@@ -103,7 +103,7 @@ final class AnalyzeMaelstromTest {
         run.resolve("results.edn"),
         "{:net {:servers {:send-count 6, :recv-count 6}}, :valid? true}");
 
-    assertThat(analyze("").out()).contains("2.000 per operation (6 between servers)\n");
+    assertThat(analyze("").out()).contains("2.00 per operation (6 between servers)\n");
   }
 
   @Test

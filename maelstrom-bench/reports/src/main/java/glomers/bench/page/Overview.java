@@ -3,13 +3,15 @@ package glomers.bench.page;
 import static glomers.bench.text.PlainText.constant;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.RunSetup;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Metric;
+import glomers.bench.verdict.OutcomeCounts;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -17,6 +19,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -24,11 +27,20 @@ import tools.jackson.databind.JsonNode;
 /**
  * The header of a report.
  *
+ * @param heading the program with its arguments or, if the program is unknown, the test
+ * @param test the workload, the load and the faults; empty if the heading has the test
  * @param harness which harness ran the test, on which clock, and when
  * @param sentence the outcome
+ * @param checked the properties that held; empty unless the run is valid
  * @param metrics the metrics, with their limits if any
  */
-public record Overview(String harness, String sentence, List<Metric.Row> metrics) {
+public record Overview(
+    String heading,
+    String test,
+    String harness,
+    String sentence,
+    String checked,
+    List<Metric.Row> metrics) {
 
   private static final int MAX_SENTENCE_CHARS = 600;
 
@@ -36,9 +48,39 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
       DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm", Locale.ROOT);
 
   public static Overview of(StoredRun run) throws IOException {
-    List<Metric.Row> metrics = run.folder().limits().rows(StoredRun.metrics(run.results()));
+    OutcomeCounts outcomes = OutcomeCounts.of(Json.convert(run.results(), Map.class));
+    List<Metric.Row> metrics =
+        run.folder().limits().rows(StoredRun.metrics(run.results())).stream()
+            .map(row -> withCounts(row, outcomes))
+            .toList();
+    RunSetup setup = RunSetup.of(run.folder().path(), run.results());
+    String title = run.results().path("title").asString();
+    // A shrunk run keeps the options of its original, but not all of their faults.
+    String faults =
+        setup.faults().isEmpty() || run.results().has("shrunkFrom")
+            ? ""
+            : "; faults: " + String.join(", ", setup.faults());
+    boolean isValid = run.results().at("/verdicts/all").asString("").equals(Validity.VALID.label());
     return new Overview(
-        harness(run), UserText.cut(sentence(run, metrics), MAX_SENTENCE_CHARS), metrics);
+        setup.program().orElse(title),
+        setup.program().isPresent() ? title + faults : "",
+        harness(run),
+        UserText.cut(sentence(run, outcomes, metrics), MAX_SENTENCE_CHARS),
+        isValid ? CheckedProperties.sentence(run) : "",
+        metrics);
+  }
+
+  /** Adds the counts of operations to the explanation of the availability. */
+  private static Metric.Row withCounts(Metric.Row row, OutcomeCounts outcomes) {
+    if (!row.name().equals(Metric.OK.title()) || outcomes.total() == 0) {
+      return row;
+    }
+    return new Metric.Row(
+        row.name(),
+        row.value(),
+        row.limit(),
+        row.isKept(),
+        row.meaning() + " " + outcomes.describe() + ".");
   }
 
   private static String harness(StoredRun run) throws IOException {
@@ -54,12 +96,12 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
         + time;
   }
 
-  private static String sentence(StoredRun run, List<Metric.Row> metrics) {
+  private static String sentence(StoredRun run, OutcomeCounts outcomes, List<Metric.Row> metrics) {
     JsonNode verdicts = run.results().path("verdicts");
     Validity ours = constant(Validity.class, verdicts.path("all").asString());
     Validity maelstroms = constant(Validity.class, verdicts.path("maelstrom").asString());
     if (ours == Validity.VALID) {
-      return valid(run.history(), metrics);
+      return valid(outcomes, metrics);
     }
     String words =
         ours == maelstroms
@@ -82,7 +124,9 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
     String size =
         run.results().has("shrunkFrom")
             ? ""
-            : " among " + PlainText.count(run.history().size(), "operation");
+            : " among "
+                + PlainText.count(
+                    outcomes.total() > 0 ? outcomes.total() : run.history().size(), "operation");
     return format("%s: %s%s%s.", words, cause, String.join(", ", anomalies), size);
   }
 
@@ -105,7 +149,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
     return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
   }
 
-  private static String valid(List<Operation> history, List<Metric.Row> metrics) {
+  private static String valid(OutcomeCounts outcomes, List<Metric.Row> metrics) {
     String missed =
         metrics.stream()
             .filter(figure -> !figure.isKept())
@@ -118,13 +162,14 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
       return "Valid, but over limit: " + missed + ".";
     }
     boolean hasLimits = metrics.stream().anyMatch(figure -> !figure.limit().isEmpty());
-    long ok = history.stream().filter(Operation::isOk).count();
-    return (hasLimits ? "Valid and within all limits: " : "Valid: ")
-        + (ok == history.size()
-            ? ok == 1
-                ? "the only operation succeeded."
-                : format("all %,d operations succeeded.", ok)
-            : format("%,d of %s succeeded.", ok, PlainText.count(history.size(), "operation")));
+    String verdict = hasLimits ? "Valid and within all limits" : "Valid";
+    if (outcomes.ok() < outcomes.total()) {
+      return verdict + ". " + outcomes.describe() + ".";
+    }
+    return verdict
+        + (outcomes.ok() == 1
+            ? ": the only operation succeeded."
+            : format(": all %,d operations succeeded.", outcomes.ok()));
   }
 
   private static String ended(String sentence) {

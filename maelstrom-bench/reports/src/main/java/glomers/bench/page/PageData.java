@@ -1,10 +1,7 @@
 package glomers.bench.page;
 
 import static glomers.bench.text.PlainText.label;
-import static java.util.function.Predicate.not;
 
-import glomers.bench.checker.SetChecker;
-import glomers.bench.checker.SetChecker.StableValue;
 import glomers.bench.explain.MessageLog;
 import glomers.bench.explain.MessageText;
 import glomers.bench.history.Operation;
@@ -12,9 +9,11 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.log.LogLine;
+import glomers.bench.page.ValueMarks.Mark;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Metric;
+import glomers.bench.verdict.OutcomeCounts;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;
@@ -31,8 +30,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -50,11 +51,6 @@ final class PageData {
 
   /** Above this many messages, only those near the focus time keep their bodies. */
   private static final int MAX_BODIES = 120_000;
-
-  /**
-   * Only this many messages near the focus time are named as in a trace. Others show their body.
-   */
-  private static final int MAX_NAMES = 20_000;
 
   /** The timeline keeps at most this many lines of STDERR, near the focus time. */
   private static final int MAX_TIMED_LOG_LINES = 100_000;
@@ -99,8 +95,7 @@ final class PageData {
                 "index", Operation::index,
                 "process", Operation::process,
                 "node", Operation::node,
-                "function",
-                    operation -> (operation.isRecovery() ? "recovery " : "") + operation.name(),
+                "function", LatencyData::name,
                 "input", operation -> brief(operation.input()),
                 "invokedNanos", Operation::invokedNanos,
                 "outcome", operation -> label(operation.outcome()),
@@ -109,14 +104,14 @@ final class PageData {
                 "error", Operation::error)));
     data.put("firstFinalNanos", firstFinalNanos(run.history()));
     data.put("messages", messages(run.messages(), focusNanos));
+    ValueMarks values = ValueMarks.of(run);
+    data.put("stable", marks(values.stable()));
+    data.put("incomplete", marks(values.incomplete()));
+    data.put("lost", marks(values.lost()));
+    data.put("latency", LatencyData.of(run));
     data.put(
-        "stable",
-        columns(
-            valuesEverywhere(run.history().stream().filter(not(Operation::isRecovery)).toList()),
-            Map.of(
-                "value", stable -> brief(stable.value()),
-                "knownNanos", StableValue::knownNanos,
-                "latencyNanos", StableValue::latencyNanos)));
+        "clientCrashes",
+        run.history().stream().filter(OutcomeCounts::isClientCrash).map(Operation::index).toList());
     List<Log> logs = new ArrayList<>();
     for (JsonNode node : run.results().path("options").path("nodes")) {
       logs.add(Log.read(node.asString(), run.folder().log(node.asString())));
@@ -222,24 +217,21 @@ final class PageData {
         .orElse(null);
   }
 
-  /** Returns the broadcast values that appear in the last read of every node. */
-  private static List<StableValue> valuesEverywhere(List<Operation> history) {
-    if (history.stream().noneMatch(operation -> operation.function().equals("broadcast"))) {
-      return List.of();
-    }
-    Map<String, JsonNode> lastReads =
-        history.stream()
-            .filter(operation -> operation.function().equals("read") && operation.isOk())
-            .collect(Collectors.toMap(Operation::node, Operation::output, (_, later) -> later));
-    List<Set<JsonNode>> known =
-        lastReads.values().stream()
-            .map(values -> values.valueStream().collect(Collectors.toSet()))
-            .toList();
-    // Filter further, because Jepsen counts a value as stable even if only the very last read
-    // contains it.
-    return SetChecker.stableValues(history).stream()
-        .filter(stable -> known.stream().allMatch(values -> values.contains(stable.value())))
-        .toList();
+  private static Map<String, List<Object>> marks(List<Mark> marks) {
+    // Like the checker, truncate a stable latency to whole milliseconds.
+    return columns(
+        marks,
+        Map.of(
+            "value",
+            mark -> brief(mark.value()),
+            "knownNanos",
+            Mark::knownNanos,
+            "latencyNanos",
+            Mark::latencyNanos,
+            "latency",
+            mark ->
+                Metric.STABLE_MAXIMUM.text(
+                    OptionalDouble.of(TimeUnit.NANOSECONDS.toMillis(mark.latencyNanos())))));
   }
 
   private static Map<String, List<Object>> messages(List<TracedMessage> all, double focusNanos) {
@@ -247,33 +239,60 @@ final class PageData {
         columns(
             all,
             Map.of(
-                "id", TracedMessage::id,
-                "src", TracedMessage::src,
-                "dest", TracedMessage::dest,
-                "sentNanos", TracedMessage::sentNanos,
-                "fate", message -> label(message.fate()),
-                "endNanos", TracedMessage::endNanos,
-                "isCopy", TracedMessage::isCopy));
+                "id",
+                TracedMessage::id,
+                "src",
+                TracedMessage::src,
+                "dest",
+                TracedMessage::dest,
+                "sentNanos",
+                TracedMessage::sentNanos,
+                "fate",
+                message -> label(message.fate()),
+                // A duration has fewer digits than the time of arrival.
+                "flightNanos",
+                message -> message.endNanos() - message.sentNanos(),
+                "isCopy",
+                TracedMessage::isCopy));
     long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
     long first = Math.max(0, Math.min(before - MAX_BODIES / 2, all.size() - MAX_BODIES));
-    long firstNamed = Math.max(0, Math.min(before - MAX_NAMES / 2, all.size() - MAX_NAMES));
-    List<Object> types = new ArrayList<>();
-    List<Object> names = new ArrayList<>();
-    List<Object> bodies = new ArrayList<>();
-    List<Object> labels = new ArrayList<>();
+    // Parsing and naming the messages is slow, and a run may have 400,000 of them.
+    List<Content> contents =
+        IntStream.range(0, all.size())
+            .parallel()
+            .mapToObj(
+                index -> Content.of(all.get(index), index >= first && index < first + MAX_BODIES))
+            .toList();
     Set<Long> resends = MessageLog.resends(all);
-    for (TracedMessage message : all) {
-      JsonNode body = JsonSummary.body(message.json());
-      boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
-      types.add(JsonSummary.type(body));
-      boolean isNamed = names.size() >= firstNamed && names.size() < firstNamed + MAX_NAMES;
-      names.add(isNamed ? MessageText.of(body) : "");
-      bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
-      labels.add(hasRoom ? idLabel(body) : "");
-    }
     columns.put("isResent", all.stream().<Object>map(one -> resends.contains(one.id())).toList());
-    columns.putAll(Map.of("type", types, "name", names, "body", bodies, "idLabel", labels));
+    columns.putAll(
+        columns(
+            contents,
+            Map.of(
+                "type",
+                Content::type,
+                "name",
+                Content::name,
+                "body",
+                Content::body,
+                "idLabel",
+                Content::ids)));
     return columns;
+  }
+
+  /** The texts of a message in the timeline. Only the type is kept if the report has no room. */
+  private record Content(String type, String name, String body, String ids) {
+    static Content of(TracedMessage message, boolean hasRoom) {
+      JsonNode body = JsonSummary.body(message.json());
+      String type = JsonSummary.type(body);
+      return hasRoom
+          ? new Content(
+              type,
+              MessageText.of(body),
+              UserText.cut(body.toString(), MAX_BODY_CHARS),
+              idLabel(body))
+          : new Content(type, "", "", "");
+    }
   }
 
   /**

@@ -81,6 +81,7 @@ public final class PageWriter {
                 "run",
                 "summary",
                 "anomalies",
+                "series",
                 "plots",
                 "messages",
                 "main")
@@ -93,11 +94,23 @@ public final class PageWriter {
         asset("page.css"),
         scripts,
         Map.of(
-            "title", Html.escape(run.results().path("title").asString()),
-            "harness", Html.escape(overview.harness()),
-            "sentence", Html.escape(overview.sentence()),
-            "licence", Html.escape(Template.resource(CHARTS + "LICENSE.md")),
-            "data", packed(Json.shown(PageData.of(run, overview.metrics(), focusNanos)))));
+            "title",
+            Html.escape(
+                overview.heading() + (overview.test().isEmpty() ? "" : ": " + overview.test())),
+            "heading",
+            Html.escape(overview.heading()),
+            "test",
+            Html.escape(overview.test()),
+            "checked",
+            Html.escape(overview.checked()),
+            "harness",
+            Html.escape(overview.harness()),
+            "sentence",
+            Html.escape(overview.sentence()),
+            "licence",
+            Html.escape(Template.resource(CHARTS + "LICENSE.md")),
+            "data",
+            packed(Json.shown(PageData.of(run, overview.metrics(), focusNanos)))));
   }
 
   /**

@@ -3,11 +3,14 @@ package glomers.bench.serve;
 import static glomers.bench.text.PlainText.label;
 import static java.util.Comparator.comparing;
 
+import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.RunSetup;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Metric;
+import glomers.bench.verdict.OutcomeCounts;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -54,7 +57,10 @@ final class RunList {
       Instant started,
       Optional<Validity> validity,
       int nodeCount,
-      RunMetrics metrics) {
+      RunMetrics metrics,
+      RunSetup setup,
+      boolean isOverLimit,
+      boolean hasClientCrashes) {
 
     static Run of(Path folder) {
       Instant changed = Instant.ofEpochMilli(folder.toFile().lastModified());
@@ -65,10 +71,46 @@ final class RunList {
         JsonNode nodes = results.at("/options/nodes"); // Maelstrom's results have no options
         int nodeCount = nodes.isArray() ? nodes.size() : logs;
         var validity = Optional.of(StoredRun.validity(results));
-        return new Run(folder, started, validity, nodeCount, StoredRun.metrics(results));
+        RunMetrics metrics = StoredRun.metrics(results);
+        return new Run(
+            folder,
+            started,
+            validity,
+            nodeCount,
+            metrics,
+            RunSetup.of(folder, results),
+            isOverLimit(folder, metrics),
+            OutcomeCounts.of(Json.convert(results, Map.class)).clientCrashes() > 0);
       } catch (IOException e) {
-        return new Run(folder, started, Optional.empty(), logs, RunMetrics.NONE);
+        return new Run(
+            folder,
+            started,
+            Optional.empty(),
+            logs,
+            RunMetrics.NONE,
+            RunSetup.UNKNOWN,
+            false,
+            false);
       }
+    }
+
+    private static boolean isOverLimit(Path folder, RunMetrics metrics) {
+      try {
+        return metrics.isValid() && !new RunFolder(folder).limits().areKept(metrics);
+      } catch (IOException | RuntimeException e) {
+        return false; // corrupt limits must not hide the run
+      }
+    }
+
+    String program() {
+      return setup.program().orElse("");
+    }
+
+    String faults() {
+      // An imported history names no program, and may have had any faults.
+      return setup.faults().isEmpty() && setup.program().isPresent()
+          ? "none"
+          : String.join(", ", setup.faults());
     }
 
     String workload() {
@@ -84,10 +126,12 @@ final class RunList {
 
   static {
     COLUMNS.put("workload", comparing(Run::workload));
+    COLUMNS.put("program", comparing(Run::program));
     COLUMNS.put("time", comparing(Run::started));
     COLUMNS.put(
         "verdict", comparing(run -> run.validity.map(Enum::ordinal).orElse(Integer.MAX_VALUE)));
     COLUMNS.put("nodes", comparing(Run::nodeCount));
+    COLUMNS.put("faults", comparing(Run::faults));
     for (Metric metric : Metric.values()) {
       // Missing values sort before all others.
       COLUMNS.put(label(metric), comparing(run -> metric.of(run.metrics).orElse(-1)));
@@ -119,20 +163,36 @@ final class RunList {
         "Runs",
         PlainText.format(
             """
-            <p>%d %s. Click a column to sort.</p>
+            <p>%d %s. Select a time to open that run&#39;s report, or a heading to sort.</p>
             <div class="wide"><table class="runs">
             <thead><tr>%s</tr></thead>
             <tbody>
             %s</tbody></table></div>
-            <p>Latencies are those of successful operations. Stable latencies are from a value&#39;s \
-            acknowledgement to the last read without it. Maelstrom reports only stable latencies.</p>\
+            <h2>Metrics</h2>
+            <dl>%s</dl>
+            <p class="quiet">A missing metric was not measured. Only broadcast and g-set have a stable latency, \
+            and Maelstrom reports neither bytes nor the latency of operations.</p>\
             """,
             runs.size(),
             runs.size() == 1 ? "run" : "runs",
             COLUMNS.keySet().stream()
                 .map(name -> heading(name, name.equals(sorted), isDescending))
                 .collect(Collectors.joining()),
-            runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining())));
+            runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining()),
+            legend(runs)));
+  }
+
+  private static String legend(List<Run> runs) {
+    String crashes =
+        runs.stream().anyMatch(Run::hasClientCrashes)
+            ? " The Kafka workload crashes clients on purpose, which lowers it."
+            : "";
+    return Stream.of(Metric.values())
+        .map(metric ->
+            PlainText.format(
+                "<dt>%s</dt><dd>%s%s</dd>",
+                metric.title(), Html.escape(metric.meaning()), metric == Metric.OK ? crashes : ""))
+        .collect(Collectors.joining());
   }
 
   private Run run(Path folder) {
@@ -150,27 +210,37 @@ final class RunList {
         isSorted ? " aria-sort=\"" + order + "\"" : "",
         name,
         isSorted && !isDescending ? "&amp;order=desc" : "",
-        TITLES.getOrDefault(name, name),
+        TITLES.getOrDefault(
+            name, name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1)),
         isSorted ? isDescending ? " ▾" : " ▴" : "");
   }
 
   private static String row(Run run) {
-    String verdict = run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
+    String verdict =
+        run.isOverLimit
+            ? "valid, but over limit"
+            : run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
     String name = run.folder.getFileName().toString();
     return PlainText.format(
         """
-        <tr><td>%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td><td>%d</td>%s</tr>
+        <tr><td>%s</td><td class="program">%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td>\
+        <td data-label="Nodes">%d</td><td data-label="Faults">%s</td>%s</tr>
         """,
         Html.escape(run.workload()),
+        Html.escape(run.program()).replace("/", "/<wbr>"),
         Html.escape(StorePage.step(run.workload())),
         Html.escape(StorePage.step(name)),
         Html.escape(name),
         TIME.format(run.started.atZone(ZoneId.systemDefault())),
-        verdict.replace(' ', '-'),
+        run.isOverLimit ? "beyond" : verdict.replace(' ', '-'),
         verdict,
         run.nodeCount,
+        Html.escape(run.faults()),
         Stream.of(Metric.values())
-            .map(metric -> "<td>" + metric.text(metric.of(run.metrics)) + "</td>")
+            .map(metric ->
+                PlainText.format(
+                    "<td class=\"number\" data-label=\"%s\">%s</td>",
+                    metric.title(), metric.text(run.metrics)))
             .collect(Collectors.joining()));
   }
 }

@@ -1,21 +1,27 @@
 "use strict";
 
-/* exported foldSmallFailure, leadWithDiagram, leadWithMetrics, markFocus, unfold */
+/* exported foldSmallFailure, leadWithDiagram, leadWithMetrics, markFocus, revealSections, unfold */
 
 /* Directs the reader to a pass's metrics or a failure's decisive event, and folds the sections that a small failure does not need. */
 
 /** The trace of a run with at most this many operations leaves little for the other sections to add. */
 const MAX_SMALL_OPERATIONS = 30;
 
+/** Shows the sections. They are hidden while the data loads, because the verdict decides which of them the report has. */
+function revealSections() {
+  document.querySelectorAll("main, footer").forEach((part) => part.removeAttribute("hidden"));
+}
+
 /** Moves the metrics and the plots to the top, because a run that passed has no event to look up. */
 function leadWithMetrics() {
   document.querySelector("main")?.prepend(byId("figures"), byId("operations"));
 }
 
-/** Moves the legend and the run's details below the first anomaly, so that its diagram is on the first screen. */
+/** Moves the legend into the first anomaly and the run's details below the last, so that the first diagram is on the first screen. */
 function leadWithDiagram() {
   document.querySelector("#anomalies > h2")?.classList.add("unseen");
-  document.querySelector(".anomaly")?.after(byId("legend"), byId("context"));
+  document.querySelector(".anomaly")?.append(byId("legend"), byId("more-code"));
+  byId("anomalies").append(byId("context"));
 }
 
 /**

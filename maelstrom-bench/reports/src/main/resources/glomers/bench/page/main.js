@@ -4,6 +4,7 @@
 
 (async () => {
   const run = await readRun();
+  revealSections();
   if (run.results.verdict === "valid") {
     leadWithMetrics();
   }

@@ -314,8 +314,8 @@ class Messages {
     });
   }
 
-  what({ name, type, body }) {
-    return name || `${type} ${body}`;
+  what({ name, type }) {
+    return name || type;
   }
 
   fate({ dest, sentNanos, endNanos, fate, isCopy, isResent, idLabel }) {

@@ -4,7 +4,7 @@
    Chart.js. Faults are bands behind all of them. A click shows the messages of that moment. */
 
 const OUTCOMES = { ok: "ok", fail: "failed", info: "unknown" };
-const STABLE = "value in every node's last read";
+
 /** What is shorter is drawn at this height, so that the rest has room. In milliseconds. */
 const FLOOR_MILLIS = 0.02;
 
@@ -15,7 +15,7 @@ function showPlots(run, messages) {
     section.append(element("p", {}, "There were no operations."));
     return () => {};
   }
-  const kinds = Map.groupBy(run.operations, (operation) => `${operation.function}, ${OUTCOMES[operation.outcome]}`);
+  const kinds = Map.groupBy(run.requests, (operation) => `${operation.function}, ${OUTCOMES[operation.outcome]}`);
   const canvases = ["Latency of each operation over time", "Operations per second", "Messages per second"].map((label) =>
     element("canvas", { role: "img", "aria-label": `${label}. The table below has the numbers.` }),
   );
@@ -24,27 +24,26 @@ function showPlots(run, messages) {
       "p",
       {},
       "Each mark is one operation: when it began, and how long it took. " +
-        (run.stable.length > 0
-          ? "Diamonds are broadcast values that every node had in its last read: when each was acknowledged, and how much " +
-            "later the last read without it began. "
-          : "") +
+        describeMarks(run) +
         (run.faults.length > 0 ? "Coloured bands are faults. " : "No faults were injected. ") +
         "The blue line at the bottom marks the part of the timeline that is shown. Click anywhere to go to that moment.",
     ),
     ...canvases.map((canvas, i) => element("div", { class: `plot ${i === 0 ? "latency" : "rate"}` }, canvas)),
     faultList(run),
-    latencyTable(run, kinds),
+    latencyTable(run.latency),
   );
+  const drawQuantiles = addQuantilePlots(run, messages, canvases[0].parentElement);
   let charts = [];
   const draw = () => {
     charts.forEach((chart) => chart.destroy());
     charts = [
       latencyChart(run, kinds, messages, canvases[0]),
+      ...drawQuantiles(),
       rateChart(run, messages, canvases[1], "operations per second", [
         ...["ok", "fail", "info"].map((outcome) => [
           OUTCOMES[outcome],
           themeColor(OUTCOMES[outcome]),
-          run.operations.filter((one) => one.outcome === outcome).map(({ completedNanos }) => completedNanos),
+          run.requests.filter((one) => one.outcome === outcome).map(({ completedNanos }) => completedNanos),
         ]),
       ]),
       rateChart(run, messages, canvases[2], "messages per second", [
@@ -128,11 +127,10 @@ function bands(run, messages) {
 // ------------------------------------------------------------------------------------------------------- latencies
 
 function latencyChart(run, kinds, messages, canvas) {
-  const functions = [...new Set(run.operations.map((operation) => operation.function))];
   const datasets = [...kinds].map(([label, operations]) => {
     const { outcome, function: verb } = operations[0];
     const isOk = outcome === "ok";
-    const color = themeColor(isOk ? `series-${functions.indexOf(verb) % 6}` : OUTCOMES[outcome]);
+    const color = themeColor(isOk ? seriesOf(verb) : OUTCOMES[outcome]);
     return {
       label,
       clip: 8,
@@ -146,19 +144,7 @@ function latencyChart(run, kinds, messages, canvas) {
       order: isOk ? 0 : -1,
     };
   });
-  if (run.stable.length > 0) {
-    datasets.push({
-      label: STABLE,
-      data: thinned(run, run.stable, "stable", (one) => point(one.knownNanos, one.latencyNanos)),
-      pointStyle: "rectRot",
-      radius: run.stable.length > 400 ? 2.5 : 4,
-      hitRadius: 4,
-      backgroundColor: "transparent",
-      borderColor: themeColor("series-3"),
-      borderWidth: 1,
-      clip: 8,
-    });
-  }
+  datasets.push(...valueDatasets(run));
   const yAxis = { type: "logarithmic", label: "latency", ticks: { callback: labelled }, afterDataLimits: atLeastADecade };
   return chart(run, messages, canvas, "scatter", datasets, yAxis, { label: ({ raw }) => pointWords(raw) });
 }
@@ -184,12 +170,12 @@ function thinned(run, items, name, pointOf) {
 
 function pointWords({ stable, operation, others }) {
   if (stable) {
-    const { value, knownNanos, latencyNanos } = stable;
+    const { value, knownNanos, latencyNanos, latency } = stable;
     return [
       `value ${Format.value(value)}, acknowledged at ${Format.moment(knownNanos)}`,
       latencyNanos === 0
         ? "every later read had it"
-        : `the last read without it began ${Format.span(latencyNanos)} later`,
+        : `the last read without it began ${latency} later`,
       ...(others > 0 ? [`and ${Format.plural(others, "more value")} at this point`] : []),
     ];
   }
@@ -219,30 +205,6 @@ function labelled(value) {
   const isNarrow = this.max < 100 * this.min;
   const unit = value >= 1000 ? `${value / 1000} s` : value >= 1 ? `${value} ms` : `${Number((value * 1000).toFixed(0))} µs`;
   return digit === 1 || (isNarrow && (digit === 2 || digit === 5)) ? unit : "";
-}
-
-/** The same in words, for who cannot see the plot. */
-function latencyTable(run, kinds) {
-  const row = (name, spans) => {
-    const sorted = spans.sort((a, b) => a - b);
-    const quantile = (q) => Format.span(sorted[Math.min(sorted.length - 1, Math.floor(q * sorted.length))]);
-    return [name, Format.count(sorted.length), ...[0.5, 0.95, 0.99, 1].map(quantile)];
-  };
-  const rows = [...kinds].map(([name, operations]) =>
-    row(
-      name,
-      operations.map(({ invokedNanos, completedNanos }) => completedNanos - invokedNanos),
-    ),
-  );
-  if (run.stable.length > 0) {
-    rows.push(
-      row(
-        STABLE,
-        run.stable.map(({ latencyNanos }) => latencyNanos),
-      ),
-    );
-  }
-  return table(["latency", "count", "median", "95 %", "99 %", "longest"], rows);
 }
 
 // ------------------------------------------------------------------------------------------------------------ rates

@@ -10,9 +10,13 @@ async function readRun() {
   }
   const json = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"));
   const run = await new Response(json).json();
-  for (const name of ["operations", "messages", "stable", "logLines"]) {
+  for (const name of ["operations", "messages", "stable", "incomplete", "lost", "logLines"]) {
     run[name] = rows(run[name]);
   }
+  for (const message of run.messages) {
+    message.endNanos = message.sentNanos + message.flightNanos;
+  }
+  run.requests = withoutClientCrashes(run);
   run.endNanos = 1e9;
   for (const { completedNanos, timeNanos, endNanos } of [run.operations, run.faults, run.messages].flat()) {
     run.endNanos = Math.max(run.endNanos, completedNanos ?? timeNanos ?? endNanos);

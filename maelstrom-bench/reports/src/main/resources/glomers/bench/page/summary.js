@@ -20,7 +20,7 @@ function showSummary(run) {
   } else {
     byId("evidence").remove();
   }
-  byId("figures").append(figuresTable(figures), allFigures(results));
+  byId("figures").append(figuresTable(figures));
   showRepetition(run);
   showNodes(run);
   byId("files").append(
@@ -67,28 +67,7 @@ function figuresTable(figures) {
     const cells = [title, element("strong", {}, value)];
     return hasLimits ? [...cells, limit === "" ? "" : element("span", {}, limit, kept)] : cells;
   });
-  return table(["figure", "measured", ...(hasLimits ? ["limit"] : [])], rows);
-}
-
-/** What each checker measured, by its names in results.json. */
-function allFigures(results) {
-  const words = (value) =>
-    value === null || typeof value !== "object"
-      ? String(typeof value === "number" ? Number(value.toFixed(3)) : value)
-      : Array.isArray(value)
-        ? value.map(words).join(", ")
-        : Object.entries(value)
-            .filter(([name]) => !name.startsWith("valid"))
-            .map(([name, inner]) => `${name}: ${words(inner)}`)
-            .join(", ");
-  const figures = ["workload", "stats", "availability", "performance", "net"].flatMap((checker) =>
-    Object.entries(results[checker] ?? {}).filter(([name]) => !name.startsWith("valid")),
-  );
-  const items = figures.flatMap(([name, value]) => [
-    element("dt", {}, name),
-    element("dd", {}, Format.value(words(value), 400)),
-  ]);
-  return element("details", {}, element("summary", {}, "All metrics"), element("dl", {}, ...items));
+  return table(["metric", "measured", ...(hasLimits ? ["limit"] : [])], rows);
 }
 
 function showRepetition({ results }) {

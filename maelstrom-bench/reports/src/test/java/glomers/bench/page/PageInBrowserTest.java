@@ -416,6 +416,24 @@ final class PageInBrowserTest {
   }
 
   @Test
+  void search_finds_a_field_in_every_message_of_a_large_run()
+      throws IOException, InterruptedException {
+    open(Pages.large(directory, 6_000, 5));
+    assertThat(searched("epoch=1")).contains("12,000 events");
+  }
+
+  @Test
+  void an_operation_has_the_same_colour_in_every_report() throws IOException, InterruptedException {
+    String colour =
+        "Chart.getChart(document.querySelector('canvas')).data.datasets.find(({ label }) => label === 'read, ok').borderColor";
+    StoredRun run = Pages.large(directory, 3, 1);
+    open(run);
+    String afterBroadcasts = evaluate(colour).asString();
+    open(Pages.of(directory, 1, List.of(run.history().getLast())));
+    assertThat(evaluate(colour).asString()).isEqualTo(afterBroadcasts);
+  }
+
+  @Test
   void clearing_the_search_restores_the_previous_position()
       throws IOException, InterruptedException {
     onDesktop();

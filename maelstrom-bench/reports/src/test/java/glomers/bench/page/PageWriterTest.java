@@ -94,6 +94,33 @@ final class PageWriterTest {
             .list();
     Written written = Written.of(Pages.of(folder, 2, history), OptionalDouble.empty());
     assertThat(written.data().at("/stable/value").toString()).isEqualTo("[8]");
+    assertThat(written.data().at("/incomplete/value").toString()).isEqualTo("[7]");
+  }
+
+  @Test
+  void the_sections_are_hidden_until_the_data_has_loaded() throws IOException {
+    assertThat(PageWriter.html(Pages.large(folder, 2, 1), OptionalDouble.empty()))
+        .containsSubsequence("<main hidden>", "What went wrong", "</main>");
+  }
+
+  @Test
+  void a_pass_without_final_reads_claims_nothing_about_them() throws IOException {
+    assertThat(Overview.of(Pages.large(folder, 2, 1)).checked())
+        .contains("no read returned a duplicate")
+        .doesNotContain("final read");
+  }
+
+  @Test
+  void each_window_has_the_quantiles_of_its_own_successful_operations() throws IOException {
+    List<Operation> history =
+        new Histories()
+            .ok("n0", "broadcast", "1", 0, 1, "1")
+            .ok("n0", "broadcast", "2", 10, 12, "2")
+            .ok("n0", "broadcast", "3", 3_000, 3_001, "3")
+            .list();
+    assertThat(LatencyData.of(Pages.of(folder, 1, history)).plots().getFirst().windows())
+        .extracting(LatencyData.Window::millis)
+        .containsExactly(List.of(1.0, 2.0, 2.0, 2.0), List.of(1.0, 1.0, 1.0, 1.0));
   }
 
   @Tag("integration")

@@ -5,23 +5,19 @@ import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.checker.Anomaly;
-import glomers.bench.checker.PerformanceChecker;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Services;
 import glomers.bench.node.log.DataRace;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
-import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +59,7 @@ public final class Summary {
     lines.add(verdictLine(title, verdict, color));
     lines.addAll(findings(verdict, record, MAX_FINDING_LINES));
     if (!verdict.hasSymptom()) {
-      lines.addAll(metrics(verdict.metrics(), record));
+      lines.addAll(MetricLines.of(verdict, record));
     }
     return lines;
   }
@@ -220,55 +216,5 @@ public final class Summary {
         counts.entrySet().stream()
             .map(each -> format("%,d × %s", each.getValue(), each.getKey()))
             .collect(joining(", ", "  - Other anomalies, possibly with the same cause: ", "")));
-  }
-
-  private static List<String> metrics(RunMetrics metrics, RunRecord record) {
-    List<Operation> history = record.checkedHistory();
-    if (history.isEmpty()) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>();
-    // An imported history has no messages.
-    if (record.network().all().sendCount() > 0 && metrics.messagesPerOperation().isPresent()) {
-      OptionalDouble bytes = metrics.bytesPerOperation();
-      lines.add(
-          format(
-              "  messages      %.3f per operation (%,d between servers)%s",
-              metrics.messagesPerOperation().getAsDouble(),
-              record.network().servers().sendCount(),
-              bytes.isPresent() ? format(", %,.0f bytes", bytes.getAsDouble()) : ""));
-    }
-    long[] latencies = PerformanceChecker.sortedMicros(history);
-    if (latencies.length > 0) {
-      lines.add(
-          format(
-              "  latency       median %.1f ms, 95 %% within %.1f, 99 %% within %.1f, maximum %.1f",
-              PerformanceChecker.millis(latencies, 50),
-              PerformanceChecker.millis(latencies, 95),
-              PerformanceChecker.millis(latencies, 99),
-              PerformanceChecker.millis(latencies, 100)));
-    }
-    if (metrics.medianMillis().isPresent() && metrics.maxMillis().isPresent()) {
-      lines.add(
-          format(
-              "  propagation   median %,.0f ms, maximum %,.0f until a value is in every read",
-              metrics.medianMillis().getAsDouble(), metrics.maxMillis().getAsDouble()));
-    }
-    long crashes =
-        history.stream()
-            .filter(one -> one.errorKind() == Operation.ErrorKind.CLIENT_CRASHED)
-            .count();
-    lines.add(
-        format(
-            "  availability  %.3f %% (%s: %,d ok, %,d failed, %,d unknown%s)",
-            100 * metrics.okFraction().orElseThrow(),
-            PlainText.count(history.size(), "operation"),
-            Operation.Outcome.OK.count(history),
-            Operation.Outcome.FAIL.count(history),
-            Operation.Outcome.INFO.count(history) - crashes,
-            crashes == 0
-                ? ""
-                : format(", %,d in which the workload crashed a client on purpose", crashes)));
-    return lines;
   }
 }

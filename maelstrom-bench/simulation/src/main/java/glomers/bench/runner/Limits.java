@@ -59,7 +59,8 @@ public record Limits(
     return new Limits(OptionalDouble.empty(), medianMillis, maxMillis);
   }
 
-  private OptionalDouble to(Metric metric) {
+  /** Returns the limit of a metric; empty if it has none. */
+  public OptionalDouble to(Metric metric) {
     return switch (metric) {
       case MESSAGES -> messagesPerOperation;
       case STABLE_MEDIAN -> medianMillis;

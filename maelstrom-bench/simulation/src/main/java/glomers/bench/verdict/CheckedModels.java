@@ -37,7 +37,11 @@ public record CheckedModels(
 
   /** Extracts the models from a verdict; empty if its workload has no transactions. */
   public static Optional<CheckedModels> of(RunVerdict verdict, List<Operation> history) {
-    Map<String, Object> metrics = verdict.results().getOrDefault("workload", Map.of());
+    return ofWorkload(verdict.results().getOrDefault("workload", Map.of()), history);
+  }
+
+  /** Extracts the models from the results of a workload's checker. */
+  public static Optional<CheckedModels> ofWorkload(Map<?, ?> metrics, List<Operation> history) {
     if (metrics.get("demanded") instanceof List<?> required
         && metrics.get("levels") instanceof Map<?, ?> levels) {
       return Optional.of(
@@ -77,6 +81,13 @@ public record CheckedModels(
 
   /** Describes the required models, and the strongest models that were satisfied. */
   public String describe() {
+    return String.join(", ", required)
+        + " required (--consistency-models)"
+        + outcome().map("; "::concat).orElse("");
+  }
+
+  /** Names the strongest models that were satisfied, or says that the runs tested none. */
+  public Optional<String> outcome() {
     List<ConsistencyModel> models = held.stream().map(ConsistencyModel::named).toList();
     List<String> strongest =
         models.stream()
@@ -84,10 +95,11 @@ public record CheckedModels(
                 model -> models.stream().noneMatch(other -> other != model && other.implies(model)))
             .map(ConsistencyModel::modelName)
             .toList();
-    String result =
-        !isTested
-            ? "; no transaction read another's write, so no model was tested"
-            : strongest.isEmpty() ? "" : "; strongest that held: " + String.join(", ", strongest);
-    return String.join(", ", required) + " required (--consistency-models)" + result;
+    if (!isTested) {
+      return Optional.of("no transaction read another's write, so no model was tested");
+    }
+    return strongest.isEmpty()
+        ? Optional.empty()
+        : Optional.of("strongest that held: " + String.join(", ", strongest));
   }
 }

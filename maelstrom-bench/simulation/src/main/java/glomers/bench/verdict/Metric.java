@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
-/** A metric of a run, with the name, unit and precision that all tables use. */
+/** A metric of a run, with the value, name, unit and explanation that all views show. */
 public enum Metric {
   MESSAGES(
       "Messages per operation",
@@ -24,7 +24,7 @@ public enum Metric {
       "Latency, median",
       "%,.1f ms",
       RunMetrics::operationMedianMillis,
-      "Median latency of successful operations."),
+      "Time from request to reply, for successful operations."),
   MAXIMUM(
       "Latency, maximum",
       "%,.1f ms",
@@ -34,17 +34,19 @@ public enum Metric {
       "Stable latency, median",
       "%,.0f ms",
       RunMetrics::medianMillis,
-      "Time from a value's acknowledgement to the last read without it. Counts only values that the run's last read contains."),
+      "Time from a value's acknowledgement to the last read that missed it, or 0 if none did."),
   STABLE_MAXIMUM(
       "Stable latency, maximum",
       "%,.0f ms",
       RunMetrics::maxMillis,
-      "Stable latency of the slowest value."),
+      "Stable latency of the slowest value that was not lost."),
   OK(
-      "Operations that succeeded",
+      "Availability",
       "%.2f %%",
-      metrics -> metrics.okFraction().stream().map(part -> 100 * part).findFirst(),
-      "The other operations failed or have an unknown outcome.");
+      metrics -> metrics.okFraction().stream().map(Metric::percent).findFirst(),
+      "The share of all operations that succeeded.");
+
+  private static final double HIGHEST_PARTIAL_PERCENT = 99.99;
 
   private final String title;
   private final String format;
@@ -108,8 +110,23 @@ public enum Metric {
     return of(seeds).sorted().skip(of(seeds).count() / 2).findFirst();
   }
 
+  /** Formats a run's value with its unit; empty if it was not measured. */
+  public String text(RunMetrics metrics) {
+    return text(of(metrics));
+  }
+
   /** Formats a value with its unit; empty if it was not measured. */
   public String text(OptionalDouble measured) {
     return measured.isPresent() ? format(format, measured.getAsDouble()) : "";
+  }
+
+  /** Formats a value for a table whose heading has the unit. */
+  public String number(double measured) {
+    return format(format.split(" ")[0], measured);
+  }
+
+  /** Converts a fraction to a percentage that is never rounded up to 100. */
+  private static double percent(double fraction) {
+    return fraction < 1 ? Math.min(100 * fraction, HIGHEST_PARTIAL_PERCENT) : 100;
   }
 }

@@ -42,7 +42,7 @@ public record RunMetrics(
         number(results, "availability", "ok-fraction"));
   }
 
-  private static OptionalDouble number(Map<?, ?> results, String... path) {
+  static OptionalDouble number(Map<?, ?> results, String... path) {
     Object at = results;
     for (String key : path) {
       at = at instanceof Map<?, ?> map ? map.get(key) : null;

@@ -522,12 +522,12 @@ public final class PlantedBugsTest {
                             }
                           }
                         }))
-            .says("propagation   median 676 ms, maximum 1,114"),
+            .says("stable latency: median 676 ms, maximum 1,114"),
         bug(
                 "flooding a complete graph",
                 "broadcast --node-count 12 --latency 100 --time-limit 3",
                 node -> values(node, (value, _) -> sendToOthers(node, value)))
-            .says("30.800 per operation (924 between servers)"),
+            .says("30.80 per operation (924 between servers)"),
         bug(
                 "a value that is not stored",
                 "broadcast --time-limit 3",

@@ -108,7 +108,7 @@ final class MaelstromRun {
     results.put("run-nanos", history.lastNanos());
     RunReport.putVerdict(results, verdict);
     RunReport.putAnomalies(results, verdict, TraceSelector.ofAnomalies(verdict, run));
-    results.putObject("options").set("nodes", Json.value(nodes));
+    results.putObject("options").put("workload", workload).set("nodes", Json.value(nodes));
     return new StoredRun(
         folder, results, operations, history.faults(), messages, List.of(), Origins.NONE);
   }

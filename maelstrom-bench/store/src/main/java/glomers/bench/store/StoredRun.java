@@ -12,6 +12,7 @@ import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
+import glomers.bench.workload.WorkloadKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,10 @@ public record StoredRun(
     } catch (RuntimeException | IOException e) {
       throw new IOException(file + " is corrupt or incomplete. Run the test again.", e);
     }
+  }
+
+  public WorkloadKind workload() {
+    return WorkloadKind.named(results.at("/options/workload").asString(""));
   }
 
   public boolean isSimulated() {

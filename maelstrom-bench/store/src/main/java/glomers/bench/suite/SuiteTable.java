@@ -23,11 +23,11 @@ public final class SuiteTable {
           "messages/op",
           "bytes/op",
           "stable latency, ms",
-          "operation latency, ms",
-          "ok",
+          "latency, ms",
+          "availability",
           "time");
 
-  private static final double ROUND_FROM = 100;
+  private static final String NOT_MEASURED = "-";
 
   private SuiteTable() {}
 
@@ -93,12 +93,30 @@ public final class SuiteTable {
       return List.of(
           name,
           verdict,
-          beside(metrics.messagesPerOperation(), limits.messagesPerOperation(), "%.2f"),
-          text(metrics.bytesPerOperation(), "%,.0f"),
-          latency(metrics.medianMillis(), metrics.maxMillis(), limits),
-          latency(metrics.operationMedianMillis(), metrics.operationMaxMillis(), Limits.NONE),
-          text(Metric.OK.of(metrics), "%.2f %%"),
+          cell(Metric.MESSAGES),
+          cell(Metric.BYTES),
+          latency(Metric.STABLE_MEDIAN, Metric.STABLE_MAXIMUM),
+          latency(Metric.MEDIAN, Metric.MAXIMUM),
+          metrics.okFraction().isPresent() ? Metric.OK.text(metrics) : NOT_MEASURED,
           PlainText.format("%.1f s", seconds));
+    }
+
+    private String latency(Metric median, Metric maximum) {
+      boolean isMissing = cell(median).equals(NOT_MEASURED) && cell(maximum).equals(NOT_MEASURED);
+      return isMissing ? NOT_MEASURED : cell(median) + ", max " + cell(maximum);
+    }
+
+    /** Formats a metric beside its limit, if it has one. */
+    private String cell(Metric metric) {
+      OptionalDouble value = metric.of(metrics);
+      OptionalDouble limit = limits.to(metric);
+      String text = value.isPresent() ? metric.number(value.getAsDouble()) : NOT_MEASURED;
+      if (limit.isEmpty()) {
+        return text;
+      }
+      String relation =
+          value.isEmpty() ? "of" : value.getAsDouble() < limit.getAsDouble() ? "<" : "OVER";
+      return text + " " + relation + " " + Limits.grouped(limit.getAsDouble());
     }
   }
 
@@ -144,32 +162,5 @@ public final class SuiteTable {
       lines.add(PlainText.format(format, row.toArray()));
     }
     return lines;
-  }
-
-  /** Formats a median and a maximum latency. */
-  private static String latency(OptionalDouble median, OptionalDouble max, Limits limits) {
-    String both =
-        millis(median, limits.medianMillis()) + ", max " + millis(max, limits.maxMillis());
-    return median.isEmpty() && limits.medianMillis().isEmpty() && limits.maxMillis().isEmpty()
-        ? "-"
-        : both;
-  }
-
-  private static String millis(OptionalDouble value, OptionalDouble limit) {
-    return beside(value, limit, value.orElse(0) >= ROUND_FROM ? "%.0f" : "%.1f");
-  }
-
-  private static String beside(OptionalDouble value, OptionalDouble limit, String format) {
-    String text = text(value, format);
-    if (limit.isEmpty()) {
-      return text;
-    }
-    String relation =
-        value.isEmpty() ? "of" : value.getAsDouble() < limit.getAsDouble() ? "<" : "OVER";
-    return text + " " + relation + " " + Limits.grouped(limit.getAsDouble()).replace(",", "");
-  }
-
-  private static String text(OptionalDouble value, String format) {
-    return value.isPresent() ? PlainText.format(format, value.getAsDouble()) : "-";
   }
 }

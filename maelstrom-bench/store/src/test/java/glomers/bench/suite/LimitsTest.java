@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,5 +122,12 @@ class LimitsTest {
     Files.writeString(folder.resolve("results.edn"), "[".repeat(1_000_000));
 
     assertThatThrownBy(() -> StoredRun.metrics(folder)).hasMessageContaining("is corrupt");
+  }
+
+  @Test
+  void availability_is_not_rounded_up_to_100_percent() {
+    RunMetrics metrics =
+        RunMetrics.of(true, Map.of("availability", Map.of("ok-fraction", 0.99997)));
+    assertThat(Metric.OK.text(metrics)).isEqualTo("99.99 %");
   }
 }

@@ -7,6 +7,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.course.Challenge;
 import glomers.bench.explain.BusiestSender;
+import glomers.bench.explain.MetricLines;
 import glomers.bench.explain.SlowestValue;
 import glomers.bench.network.Packet;
 import glomers.bench.node.log.LogLine;
@@ -194,19 +195,19 @@ final class ChallengePrinter {
             + beside(
                 metrics.messagesPerOperation(),
                 limits.messagesPerOperation(),
-                format("%.2f", ours.get(0))));
+                Metric.MESSAGES.number(ours.get(0))));
     if (limits.medianMillis().isPresent()) {
       lines.add(
-          format(
-              "  latency       median %s, maximum %s",
-              latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
-              latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
+          "  latency       "
+              + MetricLines.stableLatency(
+                  latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
+                  latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
     } else if (metrics.medianMillis().isPresent()) {
       lines.add(
-          format(
-              "  latency       median %s, maximum %s until a value is in every read (no limit)",
-              Metric.STABLE_MEDIAN.text(metrics.medianMillis()),
-              Metric.STABLE_MAXIMUM.text(metrics.maxMillis())));
+          "  latency       "
+              + MetricLines.stableLatency(
+                  Metric.STABLE_MEDIAN.text(metrics),
+                  Metric.STABLE_MAXIMUM.text(metrics) + " (no limit)"));
     } else if (metrics.operationMedianMillis().isPresent()) {
       lines.add(
           format(
@@ -219,7 +220,7 @@ final class ChallengePrinter {
 
   private static String latency(OptionalDouble millis, OptionalDouble limit, double ours) {
     String value = millis.isPresent() ? Metric.STABLE_MEDIAN.text(millis) : "not measured";
-    return value + beside(millis, limit, format("%,.0f", ours));
+    return value + beside(millis, limit, Metric.STABLE_MEDIAN.number(ours));
   }
 
   private static String beside(OptionalDouble value, OptionalDouble limit, String ours) {

@@ -1,0 +1,95 @@
+package glomers.bench.page;
+
+import glomers.bench.flag.Flags;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import glomers.bench.store.StoredRun;
+import glomers.bench.text.PlainText;
+import glomers.bench.verdict.CheckedModels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Names the properties that held in a valid run. It leaves out those that the run could not test.
+ */
+final class CheckedProperties {
+  private CheckedProperties() {}
+
+  static String sentence(StoredRun run) {
+    List<String> held = new ArrayList<>(ofWorkload(run));
+    JsonNode results = run.results();
+    if (results.at("/workload/convergence").asString("").equals("converged")) {
+      held.add("the nodes converged");
+    }
+    double required = results.at("/availability/required-ok-fraction").asDouble(0);
+    if (required > 0) {
+      held.add(
+          required == 1
+              ? "availability was total"
+              : "availability met --availability " + Flags.text(required));
+    }
+    if (results.has("stale")) {
+      held.add("no read was staler than --max-stale allows");
+    }
+    if (results.at("/options/max-stall").isNumber()) {
+      held.add("no stall was longer than --max-stall allows");
+    }
+    int last = held.size() - 1;
+    if (last > 0) {
+      held.set(last, "and " + held.get(last));
+    }
+    return "Checked: " + String.join(", ", held) + ".";
+  }
+
+  private static List<String> ofWorkload(StoredRun run) {
+    boolean hasFinalReads =
+        run.isMaelstroms() || run.history().stream().anyMatch(Operation::isFinal);
+    String exception =
+        run.results().at("/options/durability").asString("").equals("survivors")
+            ? " (except for data that only a crashed node held)"
+            : "";
+    return switch (run.workload()) {
+      case ECHO -> List.of("every reply repeated the text of its request");
+      case UNIQUE_IDS -> List.of("no ID was generated twice");
+      case BROADCAST, G_SET -> {
+        if (run.isMaelstroms()) {
+          yield List.of("no acknowledged value was lost");
+        }
+        String integrity = "no read returned a duplicate or a value that no client had sent";
+        yield hasFinalReads
+            ? List.of("every final read had every acknowledged value" + exception, integrity)
+            : List.of(integrity);
+      }
+      case G_COUNTER, PN_COUNTER ->
+          List.of(
+              hasFinalReads
+                  ? "every final read counted each acknowledged addition exactly once" + exception
+                  : "the counter's checker found no anomaly, but had no final reads to check");
+      case KAFKA ->
+          List.of(
+              hasFinalReads
+                  ? "no acknowledged message was lost or duplicated"
+                  : "no message was duplicated",
+              "no two messages of a key shared an offset",
+              "polls returned messages in order without skipping any");
+      case LIN_KV -> List.of("the operations on each key were linearizable");
+      case TXN_RW_REGISTER, TXN_LIST_APPEND ->
+          List.of(
+              CheckedModels.ofWorkload(
+                      Json.convert(run.results().path("workload"), Map.class), run.history())
+                  .map(CheckedProperties::ofModels)
+                  .orElse("the transactions satisfied the required consistency models"));
+      case CUSTOM -> List.of("the workload's checker found no anomaly");
+    };
+  }
+
+  private static String ofModels(CheckedModels models) {
+    return "the transactions satisfied "
+        + PlainText.list(models.required(), Integer.MAX_VALUE)
+        + " ("
+        + models.outcome().orElse("as required")
+        + ")";
+  }
+}

@@ -1,0 +1,110 @@
+package glomers.bench.store;
+
+import glomers.bench.exchange.JepsenLog;
+import glomers.bench.flag.Flags;
+import glomers.bench.flag.ShellWords;
+import glomers.bench.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a stored run tested. The program comes from the run's command line, which Maelstrom and
+ * every release of the bench have recorded.
+ *
+ * @param program the program with its arguments; empty if the command names none, as for a JUnit
+ *     test
+ * @param faults the faults and the network latency that the test's options enabled
+ */
+public record RunSetup(Optional<String> program, List<String> faults) {
+  public static final RunSetup UNKNOWN = new RunSetup(Optional.empty(), List.of());
+
+  /** An absolute path is shortened to this many names. */
+  private static final int MAX_PATH_NAMES = 3;
+
+  private static final List<String> LINK_FAULTS =
+      List.of("loss", "duplicate", "reorder", "retry", "late-retries", "service-delay");
+
+  /** Describes the run that has the given folder and results. */
+  public static RunSetup of(Path folder, JsonNode results) throws IOException {
+    List<String> words =
+        results.has("command")
+            ? ShellWords.split(results.path("command").asString(""), ShellWords.Syntax.SHELL)
+                .stream()
+                .map(ShellWords.Token::value)
+                .toList()
+            : JepsenLog.arguments(folder.resolve("jepsen.log"));
+    return new RunSetup(
+        option(words, "bin").map(bin -> (shortened(bin) + " " + arguments(words, folder)).strip()),
+        faults(words, results));
+  }
+
+  /** Returns an option's last value, which overrides the earlier ones. */
+  private static Optional<String> option(List<String> words, String name) {
+    String flag = "--" + name;
+    Optional<String> value = Optional.empty();
+    for (int i = 0; i < words.size() && !words.get(i).equals("--"); i++) {
+      if (words.get(i).startsWith(flag + "=")) {
+        value = Optional.of(words.get(i).substring(flag.length() + 1));
+      } else if (words.get(i).equals(flag) && i + 1 < words.size()) {
+        value = Optional.of(words.get(i + 1));
+      }
+    }
+    return value;
+  }
+
+  private static String shortened(String path) {
+    List<String> names = List.of(path.split("/"));
+    return path.startsWith("/") && names.size() > MAX_PATH_NAMES + 1
+        ? "…/" + String.join("/", names.subList(names.size() - MAX_PATH_NAMES, names.size()))
+        : path;
+  }
+
+  private static String arguments(List<String> words, Path folder) {
+    List<String> given = words.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+    if (!given.isEmpty() || option(words, "plan").isEmpty()) {
+      return ShellWords.join(given);
+    }
+    try {
+      JsonNode plan = Json.parse(Files.readAllBytes(folder.resolve(RunFolder.PLAN)));
+      return ShellWords.join(plan.path("arguments").valueStream().map(JsonNode::asString).toList());
+    } catch (IOException | JacksonException e) {
+      return "(with the arguments of its plan)"; // a replay that passes stores no plan
+    }
+  }
+
+  /** Reads the faults from the stored options or, for a run of Maelstrom, from the command. */
+  private static List<String> faults(List<String> words, JsonNode results) {
+    JsonNode options = results.path("options");
+    List<String> faults = new ArrayList<>();
+    if (!options.has("nemesis")) {
+      option(words, "nemesis").ifPresent(faults::add);
+      option(words, "latency")
+          .filter(millis -> !millis.equals("0"))
+          .map(RunSetup::delay)
+          .ifPresent(faults::add);
+      return faults;
+    }
+    String remark = results.path("fault-count").asInt(-1) == 0 ? " (none occurred)" : "";
+    options.path("nemesis").forEach(kind -> faults.add(kind.asString("") + remark));
+    for (String name : LINK_FAULTS) {
+      double value = options.path(name).asDouble(0);
+      if (value > 0) {
+        faults.add(name + " " + Flags.text(value));
+      }
+    }
+    if (options.path("latency").asDouble(0) > 0) {
+      faults.add(delay(options.path("latency").asString()));
+    }
+    return faults;
+  }
+
+  private static String delay(String millis) {
+    return millis + " ms delay";
+  }
+}

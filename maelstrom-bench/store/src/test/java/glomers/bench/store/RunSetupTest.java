@@ -1,0 +1,62 @@
+package glomers.bench.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RunSetupTest {
+  @TempDir Path folder;
+
+  private RunSetup ofCommand(String command) throws IOException {
+    return RunSetup.of(folder, Json.object().put("command", command));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "bench test --bin a.jar --seed 1 -- --step flood | a.jar --step flood",
+        "bench test --bin old --bin=new -- --bin 'a b' | new --bin 'a b'",
+        "sh -c 'cargo build --bin x' && bench test --bin 'my node' | my node",
+        "bench test --bin /home/me/course/cmd/3c/main.go | …/cmd/3c/main.go",
+        "bench test --bin a.jar --plan gone.json | a.jar (with the arguments of its plan)",
+        "mvn test -Dtest=HubTest |"
+      })
+  void the_program_and_its_arguments_come_from_the_command(String command, String program)
+      throws IOException {
+    assertThat(ofCommand(command).program().orElse(null)).isEqualTo(program);
+  }
+
+  @Test
+  void a_shrunk_run_has_the_arguments_of_its_plan() throws IOException {
+    Files.writeString(folder.resolve(RunFolder.PLAN), "{\"arguments\":[\"--step\",\"flood\"]}");
+    assertThat(ofCommand("bench test --bin a.jar --plan plan.json").program())
+        .hasValue("a.jar --step flood");
+  }
+
+  @Test
+  void the_faults_of_a_bench_run_come_from_its_options() throws IOException {
+    var results =
+        Json.parse("{\"options\":{\"nemesis\":[\"kill\"],\"loss\":0.1,\"retry\":0,\"latency\":5}}");
+    assertThat(RunSetup.of(folder, results).faults())
+        .containsExactly("kill", "loss 0.1", "5 ms delay");
+  }
+
+  @Test
+  void a_maelstrom_run_is_described_by_its_log() throws IOException {
+    Files.writeString(
+        folder.resolve("jepsen.log"),
+        "Command line:\nlein run test --bin ./node --nemesis partition --latency 100\n");
+    RunSetup setup = RunSetup.of(folder, Json.object());
+    assertThat(setup.program()).hasValue("./node");
+    assertThat(setup.faults()).containsExactly("partition", "100 ms delay");
+  }
+}
