@@ -29,8 +29,8 @@ function excerpt(text, terms) {
  */
 export function createSearch(sections) {
   const index = new MiniSearch({
-    fields: ["page", "heading", "text"],
-    searchOptions: { boost: { heading: 4, page: 2 }, combineWith: "AND", prefix: true, fuzzy: (term) => term.length > 5 && 1 },
+    fields: ["page", "heading", "terms", "text"],
+    searchOptions: { boost: { heading: 4, terms: 3, page: 2 }, combineWith: "AND", prefix: true, fuzzy: (term) => term.length > 5 && 1 },
   });
   index.addAll(sections);
   return (query) =>

@@ -94,6 +94,8 @@ interface SearchSection {
   address: string;
   page: string;
   heading: string;
+  /** The terms that the section defines. */
+  terms: string;
   text: string;
 }
 
@@ -179,6 +181,8 @@ interface Reply {
   kinds?: string[];
   isValidByOtherRules?: boolean;
   messagesPerOperation?: number;
+  /** See `Metric.Row`. */
+  metrics?: { name: string; value: string; limit: string; isKept: boolean }[];
   /** The size, the report and the recording of a shrunk run. */
   size?: string;
   report?: string;

@@ -117,7 +117,7 @@ final class LearnerProgram {
         List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);
   }
 
-  /** Simulates a seed, and returns its verdict, its message count and the reason for a failure. */
+  /** Simulates a seed, and returns its verdict, its metrics and the reason for a failure. */
   String check(long seed) {
     List<RunAttempt> runs = new ArrayList<>();
     lastResult = Map.of(seed, run(seed, runs::add));
@@ -147,7 +147,24 @@ final class LearnerProgram {
                     .map(run -> FailureKinds.of(run.verdict()))
                     .orElse(List.of()),
             "messagesPerOperation",
-            summary.metrics().messagesPerOperation().orElse(0)));
+            summary.metrics().messagesPerOperation().orElse(0),
+            "metrics",
+            limits.rows(summary.metrics()).stream()
+                .filter(LearnerProgram::isCost)
+                .map(LearnerProgram::fields)
+                .toList()));
+  }
+
+  /**
+   * Returns whether the tutorial shows a metric: the message count, and any metric with a limit.
+   */
+  private static boolean isCost(Metric.Row row) {
+    return row.name().equals(Metric.MESSAGES.title()) || !row.limit().isEmpty();
+  }
+
+  private static Map<String, Object> fields(Metric.Row row) {
+    return Map.of(
+        "name", row.name(), "value", row.value(), "limit", row.limit(), "isKept", row.isKept());
   }
 
   private static String kindOfExcess(Metric.Row row) {

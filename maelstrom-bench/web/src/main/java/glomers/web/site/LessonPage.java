@@ -23,10 +23,13 @@ final class LessonPage {
   private static final String PAGE =
       """
       <div class="columns">
+      <aside class="sidebar" aria-label="Lessons">
+      %s
       <nav class="outline" aria-label="Course">
       <ol>
       %s</ol>
       </nav>
+      </aside>
       <main id="main" class="prose">
       <div class="lesson-head">
       <p class="eyebrow">Lesson %d of %d</p>
@@ -91,6 +94,7 @@ final class LessonPage {
     return String.format(
         Locale.ROOT,
         PAGE,
+        SearchIndex.SEARCH_BOX,
         outline(html),
         lesson.number(),
         course.size(),

@@ -28,11 +28,7 @@ final class Manual {
       """
       <div class="columns">
       <aside class="sidebar" aria-label="Manual">
-      <search>
-      <input type="search" id="search" placeholder="Search the manual and lessons" aria-label="Search the manual and the lessons" autocomplete="off">
-      <p id="search-status" class="quiet" role="status"></p>
-      <ol id="search-results"></ol>
-      </search>
+      %s
       <details id="manual-contents" open>
       <summary>Contents</summary>
       <nav class="outline" aria-label="Pages of the manual">
@@ -93,7 +89,7 @@ final class Manual {
                 .collect(
                     Collectors.joining(
                         "", "<p>" + Html.escape(group) + "</p>\n<ol>\n", "</ol>\n"))));
-    return String.format(Locale.ROOT, PAGE, contents, html);
+    return String.format(Locale.ROOT, PAGE, SearchIndex.SEARCH_BOX, contents, html);
   }
 
   private static String item(Entry entry, String address, String html) {

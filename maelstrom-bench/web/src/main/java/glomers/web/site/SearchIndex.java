@@ -3,12 +3,25 @@ package glomers.web.site;
 import glomers.bench.json.Json;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Collects the text of the site's pages by section, for the search in the reader's browser. */
 final class SearchIndex {
+  /** The search box of a sidebar, which {@code manual.js} operates. */
+  static final String SEARCH_BOX =
+      """
+      <search>
+      <input type="search" id="search" placeholder="Search the manual and lessons" aria-label="Search the manual and the lessons" autocomplete="off">
+      <p id="search-status" class="quiet" role="status"></p>
+      <ol id="search-results"></ol>
+      </search>\
+      """;
 
   private static final Pattern HEADING = Pattern.compile("<h[23] id=\"([^\"]*)\">(.*?)</h[23]>");
+
+  /** The lessons and the manual put a term in bold where they define it. */
+  private static final Pattern TERM = Pattern.compile("<strong>(.*?)</strong>");
 
   private final ArrayNode sections = Json.array();
 
@@ -36,6 +49,12 @@ final class SearchIndex {
         .put("address", address)
         .put("page", page)
         .put("heading", heading)
+        .put(
+            "terms",
+            TERM.matcher(html)
+                .results()
+                .map(term -> text(term.group(1)))
+                .collect(Collectors.joining(" ")))
         .put("text", text(html));
   }
 

@@ -1,6 +1,6 @@
 "use strict";
 
-/* The sidebar of the manual: its search, and its table of contents, which starts collapsed on a phone. */
+/* The sidebar of the manual and the lessons: the search, and the manual's table of contents, which starts collapsed on a phone. */
 
 /** @type {Promise<ReturnType<typeof createSearch>> | undefined} The index is loaded when the reader first needs it. */
 let manualSearch;
@@ -38,14 +38,14 @@ function connectSidebar(input) {
     }
   });
   addEventListener("keydown", (event) => {
-    if (event.key === "/" && event.target !== input && !event.ctrlKey && !event.metaKey) {
+    if (event.key === "/" && !(event.target instanceof HTMLInputElement) && !event.ctrlKey && !event.metaKey) {
       event.preventDefault();
       input.focus();
     }
   });
 
   const isWide = matchMedia("(min-width: 68rem)");
-  const fitContents = () => byId("manual-contents").toggleAttribute("open", isWide.matches);
+  const fitContents = () => document.getElementById("manual-contents")?.toggleAttribute("open", isWide.matches);
   isWide.addEventListener("change", fitContents);
   fitContents();
   const sidebar = /** @type {HTMLElement} */ (input.closest(".sidebar"));
@@ -53,6 +53,6 @@ function connectSidebar(input) {
   sidebar.scrollTop = (link?.offsetTop ?? 0) - sidebar.clientHeight / 2;
 }
 
-if (byId("search") instanceof HTMLInputElement && document.body.matches(".manual")) {
+if (byId("search") instanceof HTMLInputElement && document.body.matches(".manual, .lesson")) {
   connectSidebar(/** @type {HTMLInputElement} */ (byId("search")));
 }

@@ -216,7 +216,7 @@ class Attempt {
       return;
     }
     if (verdict === "VALID") {
-      this.fail("Correct, but over the limits", element("pre", {}, reason), ...describeFailure(screen, "", kinds));
+      this.fail("Correct, but over the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds));
       return;
     }
     const bug = this.#advise(outcome);
@@ -259,12 +259,23 @@ async function missedGoal(script) {
 }
 
 /**
- * Returns a sentence about the messages that valid runs needed, if they needed any.
+ * Lists the metrics of the valid run that needed the most messages, if any run needed messages.
  * @param {Outcome[]} outcomes
  */
 function describeCost(outcomes) {
-  const messages = Math.max(...outcomes.map((outcome) => outcome.messagesPerOperation ?? 0));
-  return messages > 0 ? ` The nodes sent up to ${messages.toLocaleString("en", { minimumSignificantDigits: 2, maximumSignificantDigits: 2 })} messages per client operation.` : "";
+  const [costliest] = outcomes.toSorted((a, b) => (b.messagesPerOperation ?? 0) - (a.messagesPerOperation ?? 0));
+  return costliest?.messagesPerOperation ? [outcomes.length > 1 ? remark("In the run with the most messages:") : null, listMetrics(costliest)] : [];
+}
+
+/**
+ * Lists a run's metrics beside their limits.
+ * @param {Outcome} outcome
+ */
+function listMetrics({ metrics = [] }) {
+  const items = metrics.map(({ name, value, limit, isKept }) =>
+    element("li", {}, `${name}: `, element("b", {}, value), limit === "" ? null : isKept ? ` ✓ ${limit}` : ` ✗ not ${limit}`),
+  );
+  return element("ul", {}, ...items);
 }
 
 /** Checks the open screen's goal with its cases, its script and its runs. */
@@ -304,7 +315,7 @@ async function checkGoal() {
   } else {
     const result = runs.length > 0 ? `The checker found no violation in ${Format.plural(runs.length, "run")}.` : "Your program passes the scenario. The cluster shows how it ends.";
     const offer = screen.id === test.challenge && !workspace.passed.includes(screen.id) ? ` To pass challenge ${screen.id} of the course, select Full test.` : "";
-    reach(paragraph(result, describeCost(outcomes.filter((_, index) => runs[index].limits)), offer));
+    reach(paragraph(result, offer), ...describeCost(outcomes.filter((_, index) => runs[index].limits)));
   }
 }
 
@@ -326,7 +337,7 @@ async function runFullTest() {
   attempt.succeed();
   workspace.markPassed(challenge ? [challenge] : []);
   const result = seeds > 1 ? `All ${seeds} runs of the full test are valid.` : "The full test is valid.";
-  showSuccess(screen, challenge ? `Challenge ${challenge} passed` : "Passed the full test", paragraph(result, describeCost(outcomes)));
+  showSuccess(screen, challenge ? `Challenge ${challenge} passed` : "Passed the full test", paragraph(result), ...describeCost(outcomes));
 }
 
 /**

@@ -79,4 +79,12 @@ final class ManualTest {
     page.waitForURL("**/docs/failing-seeds.html");
     assertThat(site.text("h1")).isEqualTo("Reproducing a failure");
   }
+
+  @Test
+  void a_lesson_has_a_search_that_ranks_the_definition_of_a_term_first() throws Exception {
+    Page page = open("broadcast/index.html");
+    page.fill("#search", "CRDT");
+    assertThat(site.await("#search-results", "CRDT")).startsWith("A slot per node");
+    assertThat(site.browser.complaints()).isEmpty();
+  }
 }

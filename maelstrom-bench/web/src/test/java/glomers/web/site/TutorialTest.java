@@ -65,6 +65,7 @@ final class TutorialTest {
     } else {
       assertThat(tutorial.check()).containsPattern("^(Goal not reached|Correct, but over)");
       assertThat(site.text("#feedback .hint")).as("the hint for the starting code").isNotEmpty();
+      assertThatTheTradeOffShowsBothCosts(id);
       tutorial.page().click("#solve");
       assertThat(tutorial.page().locator("#diff .cm-changedLine").count()).isPositive();
       tutorial.page().click("#use-solution");
@@ -72,7 +73,16 @@ final class TutorialTest {
     }
     assertThat(site.text("#feedback")).startsWith("Goal reached");
     assertThat(site.text("#screen-choice :checked")).endsWith("✓");
+    assertThatTheTradeOffShowsBothCosts(id);
     assertThat(site.browser.complaints()).isEmpty();
+  }
+
+  private static void assertThatTheTradeOffShowsBothCosts(String screen) {
+    if (screen.equals("3e")) {
+      assertThat(site.text("#feedback"))
+          .containsPattern("Messages per operation: \\d")
+          .containsPattern("Stable latency, median: \\d+ ms");
+    }
   }
 
   @Test
