@@ -10,9 +10,6 @@ import java.util.stream.Collectors;
 /** Measures the latency of successful operations, overall and by function. Never fails a run. */
 public final class PerformanceChecker implements Checker {
 
-  /** The precision of reported latencies: slightly more than three decimal digits. */
-  private static final int SIGNIFICANT_BITS = 11;
-
   @Override
   public Verdict check(List<Operation> history) {
     Map<String, List<Operation>> byFunction =
@@ -30,7 +27,7 @@ public final class PerformanceChecker implements Checker {
   }
 
   private static Map<String, Object> quantiles(List<Operation> operations) {
-    long[] sorted = sortedMicros(operations);
+    long[] sorted = sortedNanos(operations);
     Map<String, Object> quantiles = new LinkedHashMap<>();
     quantiles.put("0.5", millis(sorted, 50));
     quantiles.put("0.95", millis(sorted, 95));
@@ -40,19 +37,20 @@ public final class PerformanceChecker implements Checker {
   }
 
   /** Returns the latencies of the successful operations, in ascending order. */
-  public static long[] sortedMicros(List<Operation> operations) {
+  private static long[] sortedNanos(List<Operation> operations) {
     return operations.stream()
         .filter(Operation::isOk)
-        .mapToLong(one -> (one.completedNanos() - one.invokedNanos()) / 1_000)
+        .mapToLong(one -> one.completedNanos() - one.invokedNanos())
         .sorted()
         .toArray();
   }
 
-  /** Returns a latency percentile, rounded up. */
-  public static double millis(long[] sortedMicros, int percent) {
-    long rank = ((long) sortedMicros.length * percent + 99) / 100;
-    long micros = sortedMicros[(int) rank - 1];
-    int droppedBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(micros) - SIGNIFICANT_BITS);
-    return (micros | (1L << droppedBits) - 1) / 1e3;
+  /**
+   * Returns a percentile of some durations by the nearest rank, to the microsecond; 0 if there are
+   * none.
+   */
+  public static double millis(long[] sortedNanos, int percent) {
+    int rank = (int) (((long) sortedNanos.length * percent + 99) / 100);
+    return rank == 0 ? 0 : sortedNanos[rank - 1] / 1_000 / 1e3;
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class PerformanceCheckerTest {
 
   @Test
-  void latencies_cover_successful_operations_and_are_rounded_up_by_less_than_a_thousandth() {
+  void each_quantile_is_the_latency_of_a_successful_operation() {
     Histories history = new Histories();
     for (int i = 1; i <= 100; i++) {
       history.ok("n0", i == 100 ? "add" : "read", "1", 1_000, 1_000 + i, "1");
@@ -21,11 +21,10 @@ final class PerformanceCheckerTest {
     Map<String, Object> figures = new PerformanceChecker().check(history.list()).figures();
     assertThat(figures)
         .containsEntry(
-            "latency-millis", Map.of("0.5", 50.015, "0.95", 95.039, "0.99", 99.007, "1", 100.031));
+            "latency-millis", Map.of("0.5", 50.0, "0.95", 95.0, "0.99", 99.0, "1", 100.0));
     assertThat(figures.get("latency-millis-by-function"))
         .asInstanceOf(InstanceOfAssertFactories.MAP)
         .containsOnlyKeys("add", "read")
-        .containsEntry(
-            "add", Map.of("0.5", 100.031, "0.95", 100.031, "0.99", 100.031, "1", 100.031));
+        .containsEntry("add", Map.of("0.5", 100.0, "0.95", 100.0, "0.99", 100.0, "1", 100.0));
   }
 }

@@ -12,14 +12,14 @@ public record Quantiles(double median, double p95, double p99, double maximum) {
   /** The names of the {@link #values}. */
   public static final List<String> NAMES = List.of("median", "95 %", "99 %", "maximum");
 
-  /** Computes the quantiles of at least one duration, as the checkers do for operations. */
+  /** Computes the quantiles of at least one duration, as the checkers do. */
   public static Quantiles ofNanos(LongStream nanos) {
-    long[] micros = nanos.map(one -> one / 1_000).sorted().toArray();
+    long[] sorted = nanos.sorted().toArray();
     return new Quantiles(
-        PerformanceChecker.millis(micros, 50),
-        PerformanceChecker.millis(micros, 95),
-        PerformanceChecker.millis(micros, 99),
-        PerformanceChecker.millis(micros, 100));
+        PerformanceChecker.millis(sorted, 50),
+        PerformanceChecker.millis(sorted, 95),
+        PerformanceChecker.millis(sorted, 99),
+        PerformanceChecker.millis(sorted, 100));
   }
 
   /** Extracts the latency of successful operations from a run's results. */

@@ -3,6 +3,7 @@ package glomers.bench.checker.kafka;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.Checker;
+import glomers.bench.checker.PerformanceChecker;
 import glomers.bench.checker.Verdict;
 import glomers.bench.checker.kafka.KeyLog.Message;
 import glomers.bench.history.Operation;
@@ -87,8 +88,8 @@ public final class KafkaChecker implements Checker {
     metrics.put("highest-offset", highest);
     long[] lags = read.logs().stream().flatMapToLong(KeyLog::lagsNanos).sorted().toArray();
     Map<String, Double> quantiles = new LinkedHashMap<>();
-    quantiles.put("0.5", lags.length == 0 ? 0 : lags[(lags.length - 1) / 2] / 1e6);
-    quantiles.put("1", lags.length == 0 ? 0 : lags[lags.length - 1] / 1e6);
+    quantiles.put("0.5", PerformanceChecker.millis(lags, 50));
+    quantiles.put("1", PerformanceChecker.millis(lags, 100));
     metrics.put("realtime-lag-millis", quantiles);
     Verdict verdict = anomalies.toVerdict(metrics);
     return verdict.with(verdict.anomalies().stream().map(Anomaly::withLegend).toList());
