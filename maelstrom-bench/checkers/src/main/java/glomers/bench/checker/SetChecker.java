@@ -111,6 +111,21 @@ public record SetChecker(
   }
 
   /**
+   * A value that is reported as {@code lost}.
+   *
+   * @param value the value
+   * @param knownNanos the time at which the value was first acknowledged or read
+   * @param missedNanos the time at which the last read that lacked the value began
+   */
+  public record LostValue(JsonNode value, long knownNanos, long missedNanos) {}
+
+  /** Returns all lost values that no crash excuses, whereas a verdict lists only the first few. */
+  public static List<LostValue> lostValues(List<Operation> history, Deaths excuses) {
+    Check check = new SetChecker(Addition.ADD, List.of(), false, excuses).new Check(history);
+    return check.lostElements().stream().map(Element::asLost).toList();
+  }
+
+  /**
    * Passes each successful final read to a callback, and reports the nodes that have no successful
    * final read. Does nothing if the history has no final phase. {@link CounterChecker} also uses
    * this method.
@@ -198,6 +213,10 @@ public record SetChecker(
 
     void missedBy(Operation read) {
       firstImpossibleRead = firstImpossibleRead == null ? read : firstImpossibleRead;
+    }
+
+    LostValue asLost() {
+      return new LostValue(addition.input(), known.completedNanos(), lastAbsent.invokedNanos());
     }
 
     StableValue stable() {
@@ -333,11 +352,15 @@ public record SetChecker(
           .shownBy(before, read);
     }
 
+    /** Returns the lost values, except for those that only a crashed node held. */
+    List<Element> lostElements() {
+      return elements.values().stream().filter(one -> one.isLost() && one.isKept).toList();
+    }
+
     Verdict verdict(boolean mustConverge) {
-      // A value held only by a crashed node may be lost.
-      elements.values().stream()
-          .filter(element -> mustConverge && element.isLost() && element.isKept)
-          .forEach(element -> anomalies.add(LOST, () -> lost(element)));
+      if (mustConverge) {
+        lostElements().forEach(element -> anomalies.add(LOST, () -> lost(element)));
+      }
       for (Gone one : gone) {
         // A value that vanished permanently is already reported as lost.
         if (!mustConverge || !one.element().isLost()) {

@@ -6,6 +6,7 @@ import glomers.bench.checker.SetChecker.Addition;
 import glomers.bench.fixture.Histories;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.History;
+import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import java.util.List;
 import java.util.Map;
@@ -291,5 +292,20 @@ final class SetCheckerTest {
     numbers.ok(1, "read", null, List.of(7), 20, 30);
     assertThat(new SetChecker(Addition.ADD, List.of(), false).check(numbers.operations()).isValid())
         .isTrue();
+  }
+
+  @Test
+  void lost_values_include_one_that_was_only_read_but_none_that_a_crash_excuses() {
+    List<Operation> operations =
+        new Histories()
+            .bad("n0", "broadcast", "1", 0, Outcome.INFO, 10)
+            .ok("n1", "broadcast", "2", 20, 30, "2")
+            .ok("n0", "read", "null", 40, 50, "[1]")
+            .finalRead("n2", 60, 70, "[]")
+            .list();
+    assertThat(SetChecker.lostValues(operations, Deaths.NONE)).hasSize(2);
+    assertThat(SetChecker.lostValues(operations, new Deaths(Map.of("n1", 35_000_000L))))
+        .containsExactly(
+            new SetChecker.LostValue(operations.getFirst().input(), 50_000_000, 60_000_000));
   }
 }

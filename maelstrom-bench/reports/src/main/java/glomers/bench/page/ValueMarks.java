@@ -1,11 +1,13 @@
 package glomers.bench.page;
 
 import glomers.bench.checker.SetChecker;
+import glomers.bench.checker.SetChecker.LostValue;
 import glomers.bench.checker.SetChecker.StableValue;
+import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.store.StoredRun;
+import glomers.bench.verdict.RunChecker;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +20,10 @@ import tools.jackson.databind.JsonNode;
  * @param stable the values that every node had in its last read
  * @param incomplete the values that some node lacked in its last read. Jepsen still counts them as
  *     stable, because the very last read contains them
- * @param lost the acknowledged values that the very last read lacked
+ * @param lost the values that the checker reports as lost
  */
 record ValueMarks(List<Mark> stable, List<Mark> incomplete, List<Mark> lost) {
-  /** A value, and the time from its acknowledgement to the last read that missed it. */
+  /** A value, when it was first acknowledged or read, and how long reads still missed it. */
   record Mark(JsonNode value, long knownNanos, long latencyNanos) {}
 
   static ValueMarks of(StoredRun run) {
@@ -39,31 +41,26 @@ record ValueMarks(List<Mark> stable, List<Mark> incomplete, List<Mark> lost) {
             .map(values -> values.valueStream().collect(Collectors.toSet()))
             .toList();
 
-    Set<JsonNode> marked = new HashSet<>();
     for (StableValue stable : SetChecker.stableValues(history)) {
-      marked.add(stable.value());
+
       boolean isEverywhere = known.stream().allMatch(values -> values.contains(stable.value()));
       (isEverywhere ? marks.stable : marks.incomplete)
           .add(new Mark(stable.value(), stable.knownNanos(), stable.latencyNanos()));
     }
-    // The checker decides whether values count as lost. In a truncated run, they may still be in
-    // flight.
-    if (run.results().path("anomaly-counts").has("lost") && !reads.isEmpty()) {
-      Operation last = reads.getLast();
-      for (Operation addition : history) {
-        if (!isRead(addition)
-            && addition.isOk()
-            && addition.isBefore(last)
-            && marked.add(addition.input())) {
-          marks.lost.add(
-              new Mark(
-                  addition.input(),
-                  addition.completedNanos(),
-                  last.invokedNanos() - addition.completedNanos()));
-        }
+    // A truncated run reports no lost values, because they may still be in flight.
+    if (run.results().path("anomaly-counts").has("lost")) {
+      for (LostValue lost : SetChecker.lostValues(history, excuses(run))) {
+        marks.lost.add(
+            new Mark(lost.value(), lost.knownNanos(), lost.missedNanos() - lost.knownNanos()));
       }
     }
     return marks;
+  }
+
+  private static Deaths excuses(StoredRun run) {
+    return run.options()
+        .map(options -> RunChecker.excuses(options, run.record(options).timing().memoryLosses()))
+        .orElse(Deaths.NONE);
   }
 
   private static boolean isRead(Operation operation) {
