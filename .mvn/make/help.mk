@@ -17,8 +17,10 @@ help:
 	@echo "  make maelstrom  Download Maelstrom $(RELEASE) into ./maelstrom"
 	@echo
 	@echo "Write and check your own solutions:"
-	@echo "  make practice   Copy a Java starter for each challenge to ./practice"
-	@echo "  make install    Put maelstrom-bench on your PATH, to check any repository"
+	@echo "  make practice   Copy a Java starter for each challenge to ./practice; then run"
+	@echo "                  make 3b FILE=practice/MyBroadcast.java"
+	@echo "  make install    Put maelstrom-bench on your PATH; then, in your repository, run"
+	@echo "                  maelstrom-bench 3c"
 	@echo "  make uninstall  Remove it again"
 	@echo
 	@echo "Build and test:"
@@ -38,7 +40,7 @@ help:
 	@echo
 	@echo "Variables:"
 	@echo "  STEP=<solution>       Run or play an earlier solution, such as STEP=flood"
-	@echo "  FILE=<file>           Check your own node: FILE=practice/MyBroadcast.java"
+	@echo "  FILE=<file>           Check your own node instead of our solution"
 	@echo "  DISK=1                Enable persistence and crash nodes (challenges 3 to 6)"
 	@echo "  MAELSTROM=<program>   Run scenarios on this copy of Maelstrom"
 	@echo "  TIME_LIMIT=<seconds>  Change how long a scenario runs"

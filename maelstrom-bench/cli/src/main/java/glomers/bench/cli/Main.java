@@ -144,7 +144,8 @@ public final class Main implements Runnable {
         })
         .setColorScheme(Help.defaultColorScheme(terminal.hasColor() ? Help.Ansi.ON : Help.Ansi.OFF))
         .setParameterExceptionHandler((e, unused) -> {
-          err.println(ParseErrors.explain(e, e.getCommandLine().getCommandSpec().qualifiedName()));
+          session.printError(
+              ParseErrors.explain(e, e.getCommandLine().getCommandSpec().qualifiedName()));
           return STATUS_USAGE;
         })
         .setExecutionExceptionHandler((e, unused, parsed) -> {
@@ -154,7 +155,7 @@ public final class Main implements Runnable {
               || e instanceof PlanFormatException
               || e instanceof Guest.Unsupported) {
             ShutdownHook.blockIfTerminating();
-            err.println(e.getMessage());
+            session.printError(e.getMessage());
             return STATUS_USAGE;
           }
           return breakdown(e, err);

@@ -129,6 +129,21 @@ public final class Terminal {
     print(List.of(escaped(line)));
   }
 
+  /** Returns an error message for STDERR, wrapped if that stream is a terminal too. */
+  public String wrapError(String message) {
+    return isInteractive && isStandardErrorTerminal() ? WordWrap.error(message, columns) : message;
+  }
+
+  /** Asks {@code test}, because the JDK examines only STDIN and STDOUT. */
+  private static boolean isStandardErrorTerminal() {
+    var test = new ProcessBuilder("test", "-t", "2").inheritIO();
+    try {
+      return test.start().onExit().join().exitValue() == 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private String escaped(String line) {
     Matcher painted = PAINTED.matcher(line);
     int ours = hasColor && painted.lookingAt() ? painted.end() : 0;

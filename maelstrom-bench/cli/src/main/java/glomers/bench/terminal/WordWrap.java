@@ -6,31 +6,48 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Breaks a line of prose between words, and indents the continuation below the line's text.
- * Commands, paths, table rows and quoted source stay whole, so that they can be copied.
+ * Verdicts, commands, paths, Markdown tables and quoted source stay whole, so that they can be
+ * copied, or matched by a script.
  */
 final class WordWrap {
-  /** Matches a row of a table, or a numbered line of source code. */
-  private static final Pattern VERBATIM = Pattern.compile("[ >]*(\\d+ )?\\|");
+  /** Matches the start of a line that is not prose. */
+  private static final Pattern VERBATIM =
+      Pattern.compile(
+          String.join(
+              "|",
+              "[ >]*(\\d+ )?\\|", // a row of a Markdown table, or a numbered line of source
+              " *(VALID|INVALID|UNKNOWN|ABORTED|OVER LIMIT)\\b",
+              "  (report|its report|files|reproduce)  "));
 
-  /** Matches what precedes a line's text: a bullet, a trace's time and actors, or a label. */
+  /** Matches what precedes a line's text. */
   private static final Pattern MARGIN =
-      Pattern.compile(" *(-|-->) | +-?[\\d.,]+ s  .{1,16}?  +|  [a-z].{11}  (?=\\S)| *");
+      Pattern.compile(
+          String.join(
+              "|",
+              " *(-|-->) ", // a bullet
+              " +-?[\\d.,]+ s  .{1,16}?  +", // a trace's time and actors
+              "  [a-z].{11}  (?=\\S)", // a label
+              " +\\S.{0,60}  (?=\\S)", // all columns of an aligned row but the last
+              " *"));
 
   /** Matches the start of a command, which extends to the end of its line. */
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(?<=(, |and )run: |Run: )|(?<=^| )(sh -c |mvn |"
+          "(?<=(, |and )run: |Run: )|(?<=^| )(sh -c |mvn |chmod |#!|"
               + Pattern.quote(CommandText.program())
               + " )");
 
   /**
-   * Matches a word with the spaces before it. A number stays with its unit and the word before it.
+   * Matches a word with the spaces before it. A number stays with its unit and the word before it,
+   * and a short remark in parentheses, which may be a command, counts as one word.
    */
   private static final Pattern WORD =
-      Pattern.compile(" *([a-z]+ (?=\\d))?[^ ]+((?<=\\d) (ms|s|%)[,.;:)]*(?![^ ]))?");
+      Pattern.compile(
+          " *\\([^()]{1,40}\\)[^ ]*| *([a-z]+ (?=\\d))?[^ ]+((?<=\\d) (ms|s|%)[,.;:)]*(?![^ ]))?");
 
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[\\d;]*m");
   private static final int MAX_SPACES_IN_PATH = 12;
@@ -40,7 +57,7 @@ final class WordWrap {
 
   /** Returns the rows of a line. A row exceeds the width only if its text cannot be broken. */
   static List<String> rows(String line, int columns) {
-    if (width(line) <= columns || VERBATIM.matcher(line).lookingAt()) {
+    if (width(line) <= columns || VERBATIM.matcher(withoutColor(line)).lookingAt()) {
       return List.of(line);
     }
     Matcher margin = MARGIN.matcher(line);
@@ -59,6 +76,15 @@ final class WordWrap {
     }
     rows.add(row);
     return rows;
+  }
+
+  /** Wraps an error message, except for its indented lines, which quote source or commands. */
+  static String error(String message, int columns) {
+    return message
+        .lines()
+        .map(line ->
+            line.equals(line.stripLeading()) ? String.join("\n", rows(line, columns)) : line)
+        .collect(Collectors.joining("\n"));
   }
 
   /** Splits text into the pieces that must not be broken, each with its leading spaces. */
@@ -92,6 +118,10 @@ final class WordWrap {
   }
 
   private static int width(String text) {
-    return COLOR.matcher(text).replaceAll("").length();
+    return withoutColor(text).length();
+  }
+
+  private static String withoutColor(String text) {
+    return COLOR.matcher(text).replaceAll("");
   }
 }

@@ -70,4 +70,10 @@ final class TerminalTest {
             });
     assertThat(output).contains("first").endsWith("\r\u001b[K");
   }
+
+  @Test
+  void an_error_is_not_wrapped_without_a_terminal() {
+    String message = "word ".repeat(20);
+    assertThat(terminal(false, Map.of()).wrapError(message)).isEqualTo(message);
+  }
 }

@@ -21,7 +21,7 @@ final class WordWrapTest {
 
   @Test
   void colours_take_no_room() {
-    assertThat(WordWrap.rows("\u001b[1;32mVALID\u001b[0m  echo, 1 node", 19)).hasSize(1);
+    assertThat(WordWrap.rows("\u001b[1;32mgreen\u001b[0m  echo, 1 node", 19)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -29,10 +29,14 @@ final class WordWrapTest {
       strings = {
         "  report        store/broadcast/20270102T184247.974/index.html",
         "  reproduce     sh -c 'make all' && ./bench test --bin node --seed 1",
+        "  files         my runs/broadcast/a deleted run",
+        "VALID  broadcast, 5 nodes, 20 s at 10 ops/s, seed 1",
+        "\u001b[1;31mINVALID\u001b[0m  3c fails under the course's conditions",
+        "  OVER LIMIT  3d needs too many messages",
         "| mnb | VALID | 1.50 | 1,500 | 204, max 376 |",
         "  >   70 |     .forEach(neighbor -> context.send(neighbor, forward));"
       })
-  void paths_commands_tables_and_source_lines_stay_whole(String line) {
+  void verdicts_paths_commands_tables_and_source_lines_stay_whole(String line) {
     assertThat(WordWrap.rows(line, 30)).containsExactly(line);
   }
 
@@ -50,5 +54,27 @@ final class WordWrapTest {
     Path program = Files.createFile(folder.resolve("my first broadcast node"));
     assertThat(WordWrap.rows("Testing " + program + ": broadcast", 20))
         .containsExactly("Testing", "  " + program + ":", "  broadcast");
+  }
+
+  @Test
+  void an_aligned_row_continues_in_its_last_column() {
+    String cells = "    T3  n2  client 2  0.06 s  ";
+    assertThat(WordWrap.rows(cells + "write key 1 = 11, read key 2, append 3 to key 4", 60))
+        .containsExactly(
+            cells + "write key 1 = 11, read key 2,",
+            " ".repeat(cells.length()) + "append 3 to key 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"chmod +x", "(rustup target add wasm32-wasip1)", "#!/usr/bin/env node"})
+  void a_command_within_a_sentence_stays_whole(String command) {
+    assertThat(WordWrap.rows("It needs " + command, 8)).containsExactly("It needs", "  " + command);
+  }
+
+  @Test
+  void an_error_is_wrapped_but_not_the_source_that_it_quotes() {
+    String quoted = "\n    int total = first + second + third\n        ^";
+    assertThat(WordWrap.error("The program does not compile:" + quoted, 20))
+        .isEqualTo("The program does not\n  compile:" + quoted);
   }
 }

@@ -14,7 +14,7 @@ public enum MissingModule {
       "Install your dependencies in a .venv in the repository, or set PYTHONPATH to the module's directory."),
   NODE_JS(
       "Cannot find (?:module|package) '(@?\\w[\\w./-]*)'",
-      "Run npm install in the directory of your package.json."),
+      "In the directory of your package.json, run: npm install"),
   RUBY(
       "cannot load such file -- (\\w[\\w./-]*)",
       "Install your gems, or set RUBYLIB to the file's directory.");

@@ -200,7 +200,7 @@ final class SolutionCheck {
         solved.put(challenge, choices);
       }
     }
-    project.problems().forEach(problem -> session.errors().println(problem.getMessage()));
+    project.problems().forEach(problem -> session.printError(problem.getMessage()));
     require(
         !solved.isEmpty(),
         "Found no solution here. Run the command in the repository of your solutions, or name a challenge and its program: maelstrom-bench %s PATH",

@@ -84,7 +84,7 @@ final class TablePrinter {
   /** Adds the row of a solution that could not be built or started. */
   void addError(String name, RuntimeException error, double seconds) {
     if (printedOnce.add(error.getMessage())) {
-      session.errors().println(error.getMessage());
+      session.printError(error.getMessage());
     }
     String verdict = error instanceof ProjectException ? "BUILD FAILED" : "CANNOT RUN";
     rows.add(

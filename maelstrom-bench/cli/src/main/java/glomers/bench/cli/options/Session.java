@@ -13,4 +13,9 @@ import java.util.List;
  * @param limitClock measures the time limits of searching and shrinking
  */
 public record Session(
-    Terminal terminal, PrintWriter errors, List<String> arguments, LimitClock limitClock) {}
+    Terminal terminal, PrintWriter errors, List<String> arguments, LimitClock limitClock) {
+  /** Prints an error message, and wraps it on a terminal. */
+  public void printError(String message) {
+    errors.println(terminal.wrapError(message));
+  }
+}

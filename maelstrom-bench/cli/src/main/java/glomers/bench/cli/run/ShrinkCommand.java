@@ -53,7 +53,7 @@ public final class ShrinkCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     requirePositive("--shrink-seconds", shrinkSeconds);
-    Plan plan = Programs.plan(folder.resolve(RunFolder.PLAN), session.errors()::println);
+    Plan plan = Programs.plan(folder.resolve(RunFolder.PLAN), session::printError);
     Runtimes runtimes = Programs.replaying(plan, bin, node.options());
     RunSpec test = RunSpec.of(plan, runtimes.start());
     int usual = test.isSimulated() ? Policy.DEFAULT_SHRINK_SECONDS : PROCESS_SECONDS;

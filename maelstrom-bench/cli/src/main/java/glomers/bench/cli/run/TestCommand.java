@@ -80,7 +80,7 @@ public final class TestCommand extends Subcommand {
           flags.runs == null && flags.seed == null && !flags.given().has(Setting.WORKLOAD),
           "--plan already sets --workload, --seed and --runs. Leave them out.");
       require(flags.bin != null, "--plan needs --bin, the node's program.");
-      Plan stored = Programs.plan(flags.plan, session.errors()::println);
+      Plan stored = Programs.plan(flags.plan, session::printError);
       Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
       Runtimes runtimes = Programs.replaying(plan, flags.bin, flags.nodeOptions());
       RunSpec test = RunSpec.of(plan, runtimes.start());

@@ -91,7 +91,7 @@ public final class PlayCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     Optional<Plan> opened =
-        Optional.ofNullable(plan).map(file -> Programs.plan(file, session.errors()::println));
+        Optional.ofNullable(plan).map(file -> Programs.plan(file, session::printError));
     opened.ifPresent(one -> {
       arguments = new ArrayList<>(one.arguments());
       workload = bin.size() == 1 ? List.of(one.options().workload()) : workload;
