@@ -125,8 +125,6 @@ final class LearnerProgram {
 
     List<Metric.Row> exceeded =
         limits.compare(summary.metrics()).stream().filter(row -> !row.isKept()).toList();
-    String exceededLimits =
-        exceeded.stream().map(Metric.Row::toString).collect(Collectors.joining("\n"));
     return Json.line(
         Map.of(
             "verdict",
@@ -136,7 +134,7 @@ final class LearnerProgram {
             "isValidByOtherRules",
             summary.isValidByOtherRules(),
             "reason",
-            summary.isValid() ? exceededLimits : summary.reason(),
+            summary.isValid() ? "" : summary.reason(),
             "cause",
             runs.getFirst().run().map(LearnerProgram::cause).orElse(summary.reason()),
             "kinds",

@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import glomers.bench.cli.course.CourseCommand;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
@@ -32,6 +33,11 @@ final class OptionHelp {
     command
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> render(help, isFull));
+    command
+        .getHelpSectionMap()
+        .put(
+            UsageMessageSpec.SECTION_KEY_FOOTER,
+            help -> help.footer(Metric.STABLE_MEDIAN.meaning()));
   }
 
   private static String render(Help help, boolean isFull) {

@@ -9,6 +9,7 @@ import glomers.bench.flag.Flags;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunSpec;
 import glomers.bench.terminal.Terminal;
+import glomers.bench.verdict.Metric;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -311,5 +312,12 @@ final class CommandLineTest {
 
     assertThat(BenchCli.run("test -w echo --bin /bin/cat --nodes-file", names.toString()).err())
         .contains("Two nodes have the same name.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"limits", "suite", "trade-off"})
+  void the_help_defines_stable_latency_as_the_reports_do(String command) {
+    assertThat(BenchCli.run(command + " --help").out())
+        .containsIgnoringWhitespaces(Metric.STABLE_MEDIAN.meaning());
   }
 }

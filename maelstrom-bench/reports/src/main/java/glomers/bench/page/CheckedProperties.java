@@ -15,10 +15,14 @@ import tools.jackson.databind.JsonNode;
  * Names the properties that held in a valid run. It leaves out those that the run could not test.
  */
 final class CheckedProperties {
+  private static final String NO_MODEL_TESTED =
+      "No consistency model was tested, because no transaction read another's write.";
+
   private CheckedProperties() {}
 
   static String sentence(StoredRun run) {
-    List<String> held = new ArrayList<>(ofWorkload(run));
+    List<String> ofWorkload = ofWorkload(run);
+    List<String> held = new ArrayList<>(ofWorkload);
     JsonNode results = run.results();
     if (results.at("/workload/convergence").asString("").equals("converged")) {
       held.add("the nodes converged");
@@ -40,9 +44,11 @@ final class CheckedProperties {
     if (last > 0) {
       held.set(last, "and " + held.get(last));
     }
-    return "Checked: " + String.join(", ", held) + ".";
+    String checked = held.isEmpty() ? "" : "Checked: " + String.join(", ", held) + ".";
+    return ofWorkload.isEmpty() ? (checked + " " + NO_MODEL_TESTED).strip() : checked;
   }
 
+  /** Returns the workload's properties; none only for transactions that tested no model. */
   private static List<String> ofWorkload(StoredRun run) {
     boolean hasFinalReads =
         run.isMaelstroms() || run.history().stream().anyMatch(Operation::isFinal);
@@ -75,21 +81,32 @@ final class CheckedProperties {
               "no two messages of a key shared an offset",
               "polls returned messages in order without skipping any");
       case LIN_KV -> List.of("the operations on each key were linearizable");
-      case TXN_RW_REGISTER, TXN_LIST_APPEND ->
-          List.of(
-              CheckedModels.ofWorkload(
-                      Json.convert(run.results().path("workload"), Map.class), run.history())
-                  .map(CheckedProperties::ofModels)
-                  .orElse("the transactions satisfied the required consistency models"));
+      case TXN_RW_REGISTER, TXN_LIST_APPEND -> ofModels(models(run));
       case CUSTOM -> List.of("the workload's checker found no anomaly");
     };
   }
 
-  private static String ofModels(CheckedModels models) {
-    return "the transactions satisfied "
-        + PlainText.list(models.required(), Integer.MAX_VALUE)
-        + " ("
-        + models.outcome().orElse("as required")
-        + ")";
+  private static CheckedModels models(StoredRun run) {
+    List<String> required =
+        run.results()
+            .at("/options/consistency-models")
+            .valueStream()
+            .map(JsonNode::asString)
+            .toList();
+    Map<?, ?> metrics = Json.convert(run.results().path("workload"), Map.class);
+    return CheckedModels.ofWorkload(metrics, run.history())
+        .orElseGet(() -> CheckedModels.ofValidRun(required, run.history()));
+  }
+
+  private static List<String> ofModels(CheckedModels models) {
+    if (!models.isTested()) {
+      return List.of();
+    }
+    String names =
+        models.required().isEmpty()
+            ? "the required consistency models"
+            : PlainText.list(models.required(), Integer.MAX_VALUE);
+    String strongest = models.outcome().map(outcome -> " (" + outcome + ")").orElse("");
+    return List.of("the transactions satisfied " + names + strongest);
   }
 }

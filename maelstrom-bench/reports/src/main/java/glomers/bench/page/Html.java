@@ -38,4 +38,9 @@ public final class Html {
       throw new IllegalStateException("every Java has SHA-256", e);
     }
   }
+
+  /** Marks the command-line options in escaped text, so that no line breaks after their dashes. */
+  public static String keepOptionsWhole(String escaped) {
+    return escaped.replaceAll("(?<!\\S)-[\\w-]+", "<span class=\"cli-option\">$0</span>");
+  }
 }

@@ -40,6 +40,7 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
 
   record Plot(
       String name,
+      String heading,
       String caption,
       boolean isLogarithmic,
       long windowSeconds,
@@ -53,7 +54,13 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
     List<Row> rows = new ArrayList<>();
     Quantiles.ofLatency(results)
         .ifPresent(all ->
-            rows.add(Row.of("all ok", "", OutcomeCounts.of(results).ok(), all, Metric.MEDIAN)));
+            rows.add(
+                Row.of(
+                    "all successful operations",
+                    "",
+                    OutcomeCounts.of(results).ok(),
+                    all,
+                    Metric.MEDIAN)));
     run.history().stream()
         .filter(operation -> !OutcomeCounts.isClientCrash(operation))
         .collect(groupingBy(LatencyData::kind, TreeMap::new, toList()))
@@ -70,7 +77,7 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
             rows.add(
                 Row.of(
                     "stable latency",
-                    "Counts each value in every read from some point on.",
+                    "Counts the stable values. From some point on, clients saw such a value in every read.",
                     run.results().at("/workload/stable-count").asLong(0),
                     stable,
                     Metric.STABLE_MEDIAN)));
@@ -86,7 +93,8 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
       plots.add(
           new Plot(
               "latency quantiles",
-              "Latency quantiles of the successful operations, in windows of "
+              "Latency quantiles",
+              "The successful operations are grouped in windows of "
                   + seconds
                   + " s. For example, 95 % of a window's operations took no longer than the line “95 %” shows. With few operations, the upper lines coincide.",
               true,
@@ -106,7 +114,8 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
       plots.add(
           new Plot(
               LAG,
-              LAG_MEANING + (isZero ? " No poll lagged in this run." : ""),
+              isZero ? "Poll lag: none in this run" : "Poll lag",
+              LAG_MEANING,
               false,
               seconds,
               windows(lags, seconds, PollLag::polledNanos, PollLag::lagNanos)));

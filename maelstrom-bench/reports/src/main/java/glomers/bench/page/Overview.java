@@ -56,14 +56,14 @@ public record Overview(
     RunSetup setup = RunSetup.of(run.folder().path(), run.results());
     String title = run.results().path("title").asString();
     // A shrunk run keeps the options of its original, but not all of their faults.
-    String faults =
-        setup.faults().isEmpty() || run.results().has("shrunkFrom")
+    String conditions =
+        run.results().has("shrunkFrom")
             ? ""
-            : "; faults: " + String.join(", ", setup.faults());
+            : setup.latency().map("; "::concat).orElse("") + "; faults: " + setup.describeFaults();
     boolean isValid = run.results().at("/verdicts/all").asString("").equals(Validity.VALID.label());
     return new Overview(
         setup.program().orElse(title),
-        setup.program().isPresent() ? title + faults : "",
+        setup.program().isPresent() ? title + conditions : "",
         harness(run),
         UserText.cut(sentence(run, outcomes, metrics), MAX_SENTENCE_CHARS),
         isValid ? CheckedProperties.sentence(run) : "",
@@ -163,8 +163,15 @@ public record Overview(
     }
     boolean hasLimits = metrics.stream().anyMatch(figure -> !figure.limit().isEmpty());
     String verdict = hasLimits ? "Valid and within all limits" : "Valid";
-    if (outcomes.ok() < outcomes.total()) {
+    if (outcomes.failed() + outcomes.unknown() > 0) {
       return verdict + ". " + outcomes.describe() + ".";
+    }
+    if (outcomes.clientCrashes() > 0) {
+      return format(
+          "%s: %s succeeded, and none failed. %s",
+          verdict,
+          PlainText.count(outcomes.ok(), "operation"),
+          OutcomeCounts.CLIENT_CRASHES_MEANING);
     }
     return verdict
         + (outcomes.ok() == 1

@@ -98,9 +98,9 @@ public final class PageWriter {
             Html.escape(
                 overview.heading() + (overview.test().isEmpty() ? "" : ": " + overview.test())),
             "heading",
-            Html.escape(overview.heading()),
+            Html.keepOptionsWhole(Html.escape(overview.heading())),
             "test",
-            Html.escape(overview.test()),
+            Html.keepOptionsWhole(Html.escape(overview.test())),
             "checked",
             Html.escape(overview.checked()),
             "harness",

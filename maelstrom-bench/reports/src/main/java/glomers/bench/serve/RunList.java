@@ -107,10 +107,7 @@ final class RunList {
     }
 
     String faults() {
-      // An imported history names no program, and may have had any faults.
-      return setup.faults().isEmpty() && setup.program().isPresent()
-          ? "none"
-          : String.join(", ", setup.faults());
+      return setup.describeFaults();
     }
 
     String workload() {
@@ -170,7 +167,7 @@ final class RunList {
             %s</tbody></table></div>
             <h2>Metrics</h2>
             <dl>%s</dl>
-            <p class="quiet">A missing metric was not measured. Only broadcast and g-set have a stable latency, \
+            <p class="quiet footnote">A missing metric was not measured. Only broadcast and g-set have a stable latency, \
             and Maelstrom reports neither bytes nor the latency of operations.</p>\
             """,
             runs.size(),
@@ -185,7 +182,7 @@ final class RunList {
   private static String legend(List<Run> runs) {
     String crashes =
         runs.stream().anyMatch(Run::hasClientCrashes)
-            ? " The Kafka workload crashes clients on purpose, which lowers it."
+            ? " " + OutcomeCounts.CLIENT_CRASHES_MEANING
             : "";
     return Stream.of(Metric.values())
         .map(metric ->
@@ -223,19 +220,21 @@ final class RunList {
     String name = run.folder.getFileName().toString();
     return PlainText.format(
         """
-        <tr><td>%s</td><td class="program">%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td>\
-        <td data-label="Nodes">%d</td><td data-label="Faults">%s</td>%s</tr>
+        <tr><td>%s</td><td class="program">%s</td><td><a href="/%s/%s/" title="%s">%s</a><small>%s</small></td><td class="verdict %s">%s</td>\
+        <td data-label="Nodes">%d</td><td data-label="Faults">%s<small>%s</small></td>%s</tr>
         """,
         Html.escape(run.workload()),
-        Html.escape(run.program()).replace("/", "/<wbr>"),
+        Html.keepOptionsWhole(Html.escape(run.program()).replace("/", "/<wbr>")),
         Html.escape(StorePage.step(run.workload())),
         Html.escape(StorePage.step(name)),
         Html.escape(name),
         TIME.format(run.started.atZone(ZoneId.systemDefault())),
+        run.setup.harness(),
         run.isOverLimit ? "beyond" : verdict.replace(' ', '-'),
         verdict,
         run.nodeCount,
-        Html.escape(run.faults()),
+        Html.keepOptionsWhole(Html.escape(run.faults())),
+        Html.escape(run.setup.latency().orElse("")),
         Stream.of(Metric.values())
             .map(metric ->
                 PlainText.format(

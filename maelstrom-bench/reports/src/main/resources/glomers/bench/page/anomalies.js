@@ -74,7 +74,7 @@ function anomalyCard(run, anomaly, messages, isOpen) {
   function item(operation) {
     const { index, process, node, outcome, invokedNanos, completedNanos } = operation;
     const name = operation.function === "txn" ? `T${index}` : `operation ${index}`;
-    const took = Format.span(completedNanos - invokedNanos);
+    const took = formatLatency(completedNanos - invokedNanos);
     return element(
       "li",
       { class: outcome },

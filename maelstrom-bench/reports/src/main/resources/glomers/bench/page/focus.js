@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported foldSmallFailure, leadWithDiagram, leadWithMetrics, markFocus, revealSections, unfold */
+/* exported foldSmallFailure, leadWithDiagram, leadWithMetrics, lineContains, linkToResults, markFocus, revealSections, unfold */
 
 /* Directs the reader to a pass's metrics or a failure's decisive event, and folds the sections that a small failure does not need. */
 
@@ -17,11 +17,29 @@ function leadWithMetrics() {
   document.querySelector("main")?.prepend(byId("figures"), byId("operations"));
 }
 
-/** Moves the legend into the first anomaly and the run's details below the last, so that the first diagram is on the first screen. */
+/**
+ * Returns a paragraph that links to the run's results, or none if its folder has no such file.
+ * @param {string[][]} files the name and the description of each file
+ */
+function linkToResults(files) {
+  const name = files.find(([file]) => file.startsWith("results."))?.[0];
+  return name ? [element("p", { class: "quiet" }, "The checkers' other metrics are in ", element("a", { href: name }, name), ".")] : [];
+}
+
+/** Moves the legend and the hints into the first anomaly and the run's details below the last, so that the first diagram is on the first screen. */
 function leadWithDiagram() {
   document.querySelector("#anomalies > h2")?.classList.add("unseen");
-  document.querySelector(".anomaly")?.append(byId("legend"), byId("more-code"));
+  document.querySelector(".anomaly")?.append(byId("legend"), byId("more-code"), byId("remarks"));
   byId("anomalies").append(byId("context"));
+}
+
+/**
+ * Returns whether a line of the timeline shows a string.
+ * @param {{ what: string, fate?: string }} line
+ * @param {string} query
+ */
+function lineContains({ what, fate = "" }, query) {
+  return `${what} ${fate}`.includes(query);
 }
 
 /**

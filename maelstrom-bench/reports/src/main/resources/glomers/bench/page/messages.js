@@ -198,7 +198,7 @@ class Messages {
       nanos >= fromNanos &&
       nanos <= toNanos &&
       (node === "" || Messages.involves(event, node)) &&
-      (query === "" || (isMessage ? this.isFound(item) : this.line(event).what.includes(query)))
+      (query === "" || (isMessage ? this.isFound(item) : lineContains(this.line(event), query)))
     );
   }
 
@@ -266,6 +266,9 @@ class Messages {
       return { ...line, who: item.node, what: item.text, isLog: true };
     }
     const { index, process, node, input, output, outcome, error, completedNanos } = item;
+    if (this.run.clientCrashes.includes(index)) {
+      return { ...line, who: `c${process}`, operation: index, what: "the workload crashed this client on purpose", look: "client-crash" };
+    }
     const amiss = this.anomalous.has(index);
     const result = outcome === "ok" ? `ok${output === null ? "" : ` ${Format.value(output, 160)}`}` : error || outcome;
     return {
@@ -275,7 +278,7 @@ class Messages {
       whom: node,
       operation: index,
       what: `${item.function}${input === null ? "" : ` ${Format.value(input, 160)}`} → ${result}`,
-      fate: `took ${Format.span(completedNanos - nanos)}${amiss ? `, part of the anomaly ${this.run.results.anomalies[0].type}` : ""}`,
+      fate: `took ${formatLatency(completedNanos - nanos)}${amiss ? `, part of the anomaly ${this.run.results.anomalies[0].type}` : ""}`,
       amiss,
       ways: [{ to: node, answerNanos: outcome === "ok" && completedNanos <= this.windowEndNanos() ? completedNanos : undefined }],
     };

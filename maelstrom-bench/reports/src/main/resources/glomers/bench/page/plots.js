@@ -25,7 +25,7 @@ function showPlots(run, messages) {
       {},
       "Each mark is one operation: when it began, and how long it took. " +
         describeMarks(run) +
-        (run.faults.length > 0 ? "Coloured bands are faults. " : "No faults were injected. ") +
+        (run.faults.length > 0 ? "Coloured bands are faults. " : "") +
         "The blue line at the bottom marks the part of the timeline that is shown. Click anywhere to go to that moment.",
     ),
     ...canvases.map((canvas, i) => element("div", { class: `plot ${i === 0 ? "latency" : "rate"}` }, canvas)),
@@ -172,7 +172,7 @@ function pointWords({ stable, operation, others }) {
   if (stable) {
     const { value, knownNanos, latencyNanos, latency } = stable;
     return [
-      `value ${Format.value(value)}, acknowledged at ${Format.moment(knownNanos)}`,
+      `value ${Format.value(value)}, first acknowledged or read at ${Format.moment(knownNanos)}`,
       latencyNanos === 0
         ? "every later read had it"
         : `the last read without it began ${latency} later`,
@@ -180,7 +180,7 @@ function pointWords({ stable, operation, others }) {
     ];
   }
   const { index, process, node, outcome, input, output, error, invokedNanos, completedNanos } = operation;
-  const took = Format.span(completedNanos - invokedNanos);
+  const took = formatLatency(completedNanos - invokedNanos);
   return [
     `${operation.function} at ${node}: ${OUTCOMES[outcome]} after ${took}`,
     `operation ${index} of c${process}, at ${Format.moment(invokedNanos)}`,

@@ -1,12 +1,12 @@
 "use strict";
-/* exported addQuantilePlots, describeMarks, latencyTable, seriesOf, valueDatasets, withoutClientCrashes */
+/* exported addQuantilePlots, describeMarks, formatLatency, latencyTable, seriesOf, valueDatasets, withoutClientCrashes */
 
 /* The series of the latency plots, and their table. `LatencyData.java` and `ValueMarks.java` compute the numbers. */
 
 /**
  * @typedef {{ knownNanos: number, latencyNanos: number }} ValueMark
  * @typedef {{ seconds: number, millis: number[], texts: string[] }} QuantileWindow
- * @typedef {{ name: string, caption: string, isLogarithmic: boolean, windowSeconds: number, windows: QuantileWindow[] }} QuantilePlot
+ * @typedef {{ name: string, heading: string, caption: string, isLogarithmic: boolean, windowSeconds: number, windows: QuantileWindow[] }} QuantilePlot
  * @typedef {{ name: string, note: string, count: number, millis: string[] }} LatencyRow
  * @typedef {{ quantiles: string[], rows: LatencyRow[], plots: QuantilePlot[] }} LatencyData
  * @typedef {Record<"stable" | "incomplete" | "lost", ValueMark[]>} ValueMarks
@@ -21,6 +21,8 @@ const OPERATION_COLORS = {
   "series-5": ["seek"],
 };
 const SERIES_COUNT = 6;
+
+const ONE_DECIMAL = new Intl.NumberFormat("en", { minimumFractionDigits: 1 });
 
 const RATES_CAPTION =
   "Completed operations, and all messages including those of clients. Each client waits for its reply, so a run can stay below the requested rate.";
@@ -49,6 +51,14 @@ function seriesOf(operation) {
   return Object.entries(OPERATION_COLORS).find(([, names]) => names.includes(name))?.[0] ?? `series-${hash % SERIES_COUNT}`;
 }
 
+/**
+ * Formats an operation's latency with the unit and the precision of the metric, so that a search finds the slowest operation.
+ * @param {number} nanos
+ */
+function formatLatency(nanos) {
+  return `${ONE_DECIMAL.format(Math.round(nanos / 1e5) / 10)} ms`;
+}
+
 /** @param {PlottedRun} run */
 function withoutClientCrashes({ operations, clientCrashes }) {
   const crashes = new Set(clientCrashes);
@@ -62,8 +72,8 @@ function withoutClientCrashes({ operations, clientCrashes }) {
 function describeMarks({ stable, incomplete, lost, clientCrashes, operations }) {
   return [
     stable.length + incomplete.length + lost.length > 0 &&
-      "Each diamond is a value: when it was acknowledged, and how much later the last read that missed it began. Values that no read missed are at the bottom. ",
-    lost.length > 0 && `Solid red diamonds mark ${Format.plural(lost.length, "lost value")}. `,
+      "Each diamond is a value: when it first appeared, and its stable latency, which the section Metrics defines. Values that no read missed are at the bottom. ",
+    lost.length > 0 && `Solid red diamonds mark ${Format.plural(lost.length, "lost value")}, which reads missed until the end. `,
     incomplete.length > 0 &&
       `Hollow red diamonds mark ${Format.plural(incomplete.length, "value")} that the run's last read had, but another node's last read lacked; as on Maelstrom, they count toward the stable latency. `,
     clientCrashes.length > 0 && "The workload's deliberate client crashes are not plotted, because they are not requests. ",
@@ -100,8 +110,8 @@ function valueDatasets(run) {
 function addQuantilePlots(run, timeline, previous) {
   const { plots } = run.latency;
   const canvases = plots.map(({ name }) => element("canvas", { role: "img", "aria-label": `Plot of ${name} over time. The table below has the numbers.` }));
-  previous.after(...plots.flatMap(({ caption }, index) => [element("p", {}, caption), element("div", { class: "plot quantiles" }, canvases[index])]));
-  previous.parentElement?.querySelector(".rate")?.before(element("p", {}, RATES_CAPTION));
+  previous.after(...plots.flatMap(({ heading, caption }, index) => [element("h3", {}, heading), element("p", {}, caption), element("div", { class: "plot quantiles" }, canvases[index])]));
+  previous.parentElement?.querySelector(".rate")?.before(element("h3", {}, "Throughput"), element("p", {}, RATES_CAPTION));
   return () => plots.map((plot, index) => quantileChart(run, timeline, canvases[index], plot));
 }
 

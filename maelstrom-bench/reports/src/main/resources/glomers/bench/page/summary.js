@@ -20,7 +20,7 @@ function showSummary(run) {
   } else {
     byId("evidence").remove();
   }
-  byId("figures").append(figuresTable(figures));
+  byId("figures").append(figuresTable(figures), ...linkToResults(run.files));
   showRepetition(run);
   showNodes(run);
   byId("files").append(

@@ -244,4 +244,29 @@ final class MaelstromRunTest {
     assertThat(Json.line(PageData.of(StoredRun.read(folder), List.of(), OptionalDouble.empty())))
         .contains(", msg_id …456789");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1 | Checked: the transactions satisfied read-committed.",
+        "nil | No consistency model was tested, because no transaction read another's write."
+      })
+  void a_pass_names_its_consistency_model_only_if_a_read_tested_it(String read, String sentence)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("jepsen.log"),
+        "Command line:\nlein run test -w txn-rw-register --consistency-models read-committed\n");
+    Files.writeString(folder.resolve("results.edn"), "{:workload {:valid? true}, :valid? true}");
+    Files.writeString(
+        folder.resolve("history.edn"),
+        """
+        {:index 0, :time 1, :type :invoke, :process 0, :f :txn, :value [[:w 7 1]]}
+        {:index 1, :time 2, :type :ok, :process 0, :f :txn, :value [[:w 7 1]]}
+        {:index 2, :time 3, :type :invoke, :process 1, :f :txn, :value [[:r 7 nil]]}
+        {:index 3, :time 4, :type :ok, :process 1, :f :txn, :value [[:r 7 %s]]}
+        """
+            .formatted(read));
+    assertThat(Overview.of(StoredRun.read(folder)).checked()).isEqualTo(sentence);
+  }
 }

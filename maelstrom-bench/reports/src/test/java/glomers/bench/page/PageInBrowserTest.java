@@ -201,7 +201,9 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.withTextEverywhere(directory, "lost-update"));
-    assertThat(evaluate("[...document.querySelectorAll('h3')].map(h => h.innerText)").toString())
+    assertThat(
+            evaluate("[...document.querySelectorAll('#anomalies h3')].map(h => h.innerText)")
+                .toString())
         .isEqualTo("[\"lost-update × 8\"]");
   }
 
@@ -420,6 +422,19 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     open(Pages.large(directory, 6_000, 5));
     assertThat(searched("epoch=1")).contains("12,000 events");
+  }
+
+  @Test
+  void a_hint_is_shown_with_the_first_anomaly() throws IOException, InterruptedException {
+    StoredRun run = Pages.withTextEverywhere(directory, "hello");
+    run.results()
+        .putArray("remarks")
+        .addObject()
+        .put("kind", "advice")
+        .put("sentence", "Retry until acknowledged.");
+    open(run);
+    assertThat(evaluate("document.querySelector('.anomaly').innerText").asString())
+        .contains("Retry until acknowledged.");
   }
 
   @Test

@@ -138,4 +138,13 @@ final class PageWriterTest {
     assertThat(messages.path("body").path(0).asString()).isEmpty();
     assertThat(messages.path("type").path(0).asString()).isEqualTo("replicate");
   }
+
+  @Test
+  void the_arguments_of_a_program_stay_text_and_its_options_stay_whole() throws IOException {
+    StoredRun run = Pages.large(folder, 2, 1);
+    run.results().put("command", "bench test --bin node -- --step '<img src=x>'");
+    assertThat(PageWriter.html(run, OptionalDouble.empty()))
+        .contains("<h1>node <span class=\"cli-option\">--step</span> ", "&lt;img src=x&gt;")
+        .doesNotContain("<img");
+  }
 }

@@ -42,10 +42,8 @@ public final class MetricLines {
                     Metric.MEDIAN.text(OptionalDouble.of(latency.p99())),
                     Metric.MAXIMUM.text(metrics))));
     if (metrics.medianMillis().isPresent()) {
-      lines.add(
-          "                "
-              + stableLatency(
-                  Metric.STABLE_MEDIAN.text(metrics), Metric.STABLE_MAXIMUM.text(metrics)));
+      lines.addAll(
+          stableLatency(Metric.STABLE_MEDIAN.text(metrics), Metric.STABLE_MAXIMUM.text(metrics)));
     }
     lines.add(
         format(
@@ -55,9 +53,10 @@ public final class MetricLines {
   }
 
   /** Names and explains the stable latency, given its formatted median and maximum. */
-  public static String stableLatency(String median, String maximum) {
-    return format(
-        "stable latency: median %s, maximum %s. %s",
-        median, maximum, Metric.STABLE_MEDIAN.meaning());
+  public static List<String> stableLatency(String median, String maximum) {
+    String label = "  stable latency  ";
+    return List.of(
+        format("%smedian %s, maximum %s", label, median, maximum),
+        " ".repeat(label.length()) + Metric.STABLE_MEDIAN.meaning());
   }
 }

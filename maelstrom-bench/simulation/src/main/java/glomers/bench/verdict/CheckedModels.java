@@ -57,6 +57,12 @@ public record CheckedModels(
     return Optional.empty();
   }
 
+  /** Returns the models of a valid run whose results, like Maelstrom's, do not list them. */
+  public static CheckedModels ofValidRun(List<String> required, List<Operation> history) {
+    return new CheckedModels(
+        required, List.of(), history.stream().anyMatch(CheckedModels::readsAnotherWrite));
+  }
+
   private static boolean readsAnotherWrite(Operation txn) {
     Set<JsonNode> written = new HashSet<>();
     for (JsonNode step : txn.isFinal() ? Json.array() : txn.output()) {

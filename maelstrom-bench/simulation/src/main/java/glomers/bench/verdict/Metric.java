@@ -34,7 +34,7 @@ public enum Metric {
       "Stable latency, median",
       "%,.0f ms",
       RunMetrics::medianMillis,
-      "Time from a value's acknowledgement to the last read that missed it, or 0 if none did."),
+      "Time from when a value was first acknowledged or read to the start of the last read that missed it, or 0 if none did."),
   STABLE_MAXIMUM(
       "Stable latency, maximum",
       "%,.0f ms",

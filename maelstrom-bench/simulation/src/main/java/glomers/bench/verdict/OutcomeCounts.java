@@ -14,6 +14,9 @@ import java.util.Map;
  *     reach no node, but Maelstrom counts them against the availability, and so does the bench
  */
 public record OutcomeCounts(long ok, long failed, long unknown, long clientCrashes) {
+  public static final String CLIENT_CRASHES_MEANING =
+      "The Kafka workload crashes clients on purpose, which lowers the availability.";
+
   private static final String CRASH = "crash";
 
   /** Extracts the counts from the results of the bench or of Maelstrom. */

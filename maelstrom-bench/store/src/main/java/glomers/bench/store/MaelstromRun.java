@@ -86,7 +86,7 @@ final class MaelstromRun {
             : Stream.concat(Stream.of("test"), givenOptions.stream()).toList();
     String command = arguments.isEmpty() ? "" : "maelstrom " + ShellWords.join(arguments);
     EventHistory history =
-        HistoryReader.readEvents(file, nodes, concurrency(command, nodes.size()));
+        HistoryReader.readEvents(file, nodes, concurrency(arguments, nodes.size()));
     List<Operation> operations = history.operations();
     List<TracedMessage> messages =
         NetJournal.read(folder.path().resolve("net-journal"), operations, history.faults());
@@ -97,18 +97,22 @@ final class MaelstromRun {
         RunRecord.ofEvents(options, operations, history.faults(), messages, Optional.empty());
     RunVerdict verdict = Explainer.explained(new MaelstromRun(history).verdict(results), run);
 
-    String workload = option(command, "-w", "%s") + option(command, "--workload", "%s");
+    String workload = option(arguments, "-w", "%s") + option(arguments, "--workload", "%s");
     if (workload.isEmpty()) {
       workload = folder.path().toRealPath().getParent().getFileName().toString();
     }
     String load =
-        option(command, "--time-limit", ", %s s") + option(command, "--rate", " at %s ops/s");
+        option(arguments, "--time-limit", ", %s s") + option(arguments, "--rate", " at %s ops/s");
     results.put("title", workload + ", " + RunReport.nodes(nodes) + load);
     results.put("command", command);
     results.put("run-nanos", history.lastNanos());
     RunReport.putVerdict(results, verdict);
     RunReport.putAnomalies(results, verdict, TraceSelector.ofAnomalies(verdict, run));
-    results.putObject("options").put("workload", workload).set("nodes", Json.value(nodes));
+    ObjectNode storedOptions = results.putObject("options");
+    storedOptions.put("workload", workload).set("nodes", Json.value(nodes));
+    RunSetup.option(arguments, "--consistency-models")
+        .map(models -> List.of(models.split("[ ,]+")))
+        .ifPresent(models -> storedOptions.set("consistency-models", Json.value(models)));
     return new StoredRun(
         folder, results, operations, history.faults(), messages, List.of(), Origins.NONE);
   }
@@ -117,8 +121,8 @@ final class MaelstromRun {
    * Parses the concurrency option: a number, or a multiple of the node count such as 2n. The
    * default is 1n.
    */
-  private static int concurrency(String command, int nodeCount) {
-    Matcher matcher = CONCURRENCY.matcher(option(command, "--concurrency", "%s"));
+  private static int concurrency(List<String> arguments, int nodeCount) {
+    Matcher matcher = CONCURRENCY.matcher(option(arguments, "--concurrency", "%s"));
     int threads =
         matcher.matches()
             ? Integer.parseInt(matcher.group(1)) * (matcher.group(2).isEmpty() ? 1 : nodeCount)
@@ -126,11 +130,11 @@ final class MaelstromRun {
     return Math.max(1, threads);
   }
 
-  /** Formats an option's last value, which overrides the earlier ones. */
-  private static String option(String command, String name, String format) {
-    Matcher matcher =
-        Pattern.compile("^.* " + name + "[ =]([^ ]+)").matcher(command.split(" -- ", 2)[0]);
-    return matcher.find() ? PlainText.format(format, matcher.group(1)) : "";
+  /** Formats an option's value; empty if the option was not given. */
+  private static String option(List<String> arguments, String flag, String format) {
+    return RunSetup.option(arguments, flag)
+        .map(value -> PlainText.format(format, value))
+        .orElse("");
   }
 
   private RunVerdict verdict(ObjectNode results) {

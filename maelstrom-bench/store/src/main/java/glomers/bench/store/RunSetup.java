@@ -19,10 +19,14 @@ import tools.jackson.databind.JsonNode;
  *
  * @param program the program with its arguments; empty if the command names none, as for a JUnit
  *     test
- * @param faults the faults and the network latency that the test's options enabled
+ * @param faults the faults that the test's options enabled
+ * @param latency describes the network's latency; empty if it had none
+ * @param harness says in a word or two how the nodes ran; empty if that is unknown
  */
-public record RunSetup(Optional<String> program, List<String> faults) {
-  public static final RunSetup UNKNOWN = new RunSetup(Optional.empty(), List.of());
+public record RunSetup(
+    Optional<String> program, List<String> faults, Optional<String> latency, String harness) {
+  public static final RunSetup UNKNOWN =
+      new RunSetup(Optional.empty(), List.of(), Optional.empty(), "");
 
   /** An absolute path is shortened to this many names. */
   private static final int MAX_PATH_NAMES = 3;
@@ -40,13 +44,15 @@ public record RunSetup(Optional<String> program, List<String> faults) {
                 .toList()
             : JepsenLog.arguments(folder.resolve("jepsen.log"));
     return new RunSetup(
-        option(words, "bin").map(bin -> (shortened(bin) + " " + arguments(words, folder)).strip()),
-        faults(words, results));
+        option(words, "--bin")
+            .map(bin -> (shortened(bin) + " " + arguments(words, folder)).strip()),
+        faults(words, results),
+        latency(words, results),
+        harness(words, results));
   }
 
   /** Returns an option's last value, which overrides the earlier ones. */
-  private static Optional<String> option(List<String> words, String name) {
-    String flag = "--" + name;
+  static Optional<String> option(List<String> words, String flag) {
     Optional<String> value = Optional.empty();
     for (int i = 0; i < words.size() && !words.get(i).equals("--"); i++) {
       if (words.get(i).startsWith(flag + "=")) {
@@ -67,7 +73,7 @@ public record RunSetup(Optional<String> program, List<String> faults) {
 
   private static String arguments(List<String> words, Path folder) {
     List<String> given = words.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
-    if (!given.isEmpty() || option(words, "plan").isEmpty()) {
+    if (!given.isEmpty() || option(words, "--plan").isEmpty()) {
       return ShellWords.join(given);
     }
     try {
@@ -83,11 +89,7 @@ public record RunSetup(Optional<String> program, List<String> faults) {
     JsonNode options = results.path("options");
     List<String> faults = new ArrayList<>();
     if (!options.has("nemesis")) {
-      option(words, "nemesis").ifPresent(faults::add);
-      option(words, "latency")
-          .filter(millis -> !millis.equals("0"))
-          .map(RunSetup::delay)
-          .ifPresent(faults::add);
+      option(words, "--nemesis").ifPresent(faults::add);
       return faults;
     }
     String remark = results.path("fault-count").asInt(-1) == 0 ? " (none occurred)" : "";
@@ -95,16 +97,38 @@ public record RunSetup(Optional<String> program, List<String> faults) {
     for (String name : LINK_FAULTS) {
       double value = options.path(name).asDouble(0);
       if (value > 0) {
-        faults.add(name + " " + Flags.text(value));
+        faults.add("--" + name + " " + Flags.text(value));
       }
     }
-    if (options.path("latency").asDouble(0) > 0) {
-      faults.add(delay(options.path("latency").asString()));
+    // A plan can drop a message that no option accounts for, for example one from the playground.
+    if (faults.isEmpty() && option(words, "--plan").isPresent()) {
+      faults.add("as in its plan");
     }
     return faults;
   }
 
-  private static String delay(String millis) {
-    return millis + " ms delay";
+  private static Optional<String> latency(List<String> words, JsonNode results) {
+    return results
+        .path("options")
+        .optional("latency")
+        .map(millis -> Flags.text(millis.asDouble(0)))
+        .or(() -> option(words, "--latency"))
+        .filter(millis -> !millis.equals("0"))
+        .map(millis -> "network latency " + millis + " ms");
+  }
+
+  private static String harness(List<String> words, JsonNode results) {
+    if (results.has(StoredRun.MAELSTROMS_VALID)) {
+      return "on Maelstrom";
+    }
+    if (results.path("simulated").asBoolean(false)) {
+      return "simulated";
+    }
+    return option(words, "--bin").isPresent() ? "in real time" : "";
+  }
+
+  /** Lists the faults. An imported history names no program, and may have had any faults. */
+  public String describeFaults() {
+    return faults.isEmpty() && program.isPresent() ? "none" : String.join(", ", faults);
   }
 }

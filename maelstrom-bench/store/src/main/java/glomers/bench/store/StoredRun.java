@@ -53,7 +53,7 @@ public record StoredRun(
   public static final String NOT_COUNTED = " (not counted by its check)";
 
   /** Maelstrom's key for the result that the bench calls {@code valid}. */
-  private static final String MAELSTROMS_VALID = "valid?";
+  static final String MAELSTROMS_VALID = "valid?";
 
   /**
    * Reads a run's folder.

@@ -46,8 +46,8 @@ final class RunSetupTest {
   void the_faults_of_a_bench_run_come_from_its_options() throws IOException {
     var results =
         Json.parse("{\"options\":{\"nemesis\":[\"kill\"],\"loss\":0.1,\"retry\":0,\"latency\":5}}");
-    assertThat(RunSetup.of(folder, results).faults())
-        .containsExactly("kill", "loss 0.1", "5 ms delay");
+    assertThat(RunSetup.of(folder, results).faults()).containsExactly("kill", "--loss 0.1");
+    assertThat(RunSetup.of(folder, results).latency()).hasValue("network latency 5 ms");
   }
 
   @Test
@@ -55,8 +55,26 @@ final class RunSetupTest {
     Files.writeString(
         folder.resolve("jepsen.log"),
         "Command line:\nlein run test --bin ./node --nemesis partition --latency 100\n");
-    RunSetup setup = RunSetup.of(folder, Json.object());
+    RunSetup setup = RunSetup.of(folder, Json.object().put("valid?", true));
     assertThat(setup.program()).hasValue("./node");
-    assertThat(setup.faults()).containsExactly("partition", "100 ms delay");
+    assertThat(setup.faults()).containsExactly("partition");
+    assertThat(setup.latency()).hasValue("network latency 100 ms");
+    assertThat(setup.harness()).isEqualTo("on Maelstrom");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "test --bin a, none, in real time",
+    "test --bin a --plan plan.json, as in its plan, in real time",
+    "check history.edn, '', ''"
+  })
+  void only_a_test_without_a_plan_is_known_to_have_had_no_faults(
+      String command, String faults, String harness) throws IOException {
+    var results = Json.object().put("command", command);
+    results.putObject("options").put("latency", 0).putArray("nemesis");
+    RunSetup setup = RunSetup.of(folder, results);
+    assertThat(setup.describeFaults()).isEqualTo(faults);
+    assertThat(setup.harness()).isEqualTo(harness);
+    assertThat(setup.latency()).isEmpty();
   }
 }

@@ -197,17 +197,15 @@ final class ChallengePrinter {
                 limits.messagesPerOperation(),
                 Metric.MESSAGES.number(ours.get(0))));
     if (limits.medianMillis().isPresent()) {
-      lines.add(
-          "  latency       "
-              + MetricLines.stableLatency(
-                  latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
-                  latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
+      lines.addAll(
+          MetricLines.stableLatency(
+              latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
+              latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
     } else if (metrics.medianMillis().isPresent()) {
-      lines.add(
-          "  latency       "
-              + MetricLines.stableLatency(
-                  Metric.STABLE_MEDIAN.text(metrics),
-                  Metric.STABLE_MAXIMUM.text(metrics) + " (no limit)"));
+      lines.addAll(
+          MetricLines.stableLatency(
+              Metric.STABLE_MEDIAN.text(metrics),
+              Metric.STABLE_MAXIMUM.text(metrics) + " (no limit)"));
     } else if (metrics.operationMedianMillis().isPresent()) {
       lines.add(
           format(

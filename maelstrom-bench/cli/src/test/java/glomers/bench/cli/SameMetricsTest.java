@@ -1,7 +1,6 @@
 package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.page.Browser;
@@ -13,6 +12,7 @@ import glomers.broadcast.BroadcastProgram;
 import glomers.kafka.KafkaProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares what the terminal, the rendered report and the list of runs say about one run. */
 @Tag("integration")
-final class SameFiguresTest {
+final class SameMetricsTest {
   private static final Map<Metric, String> IN_TERMINAL =
       Map.of(
           Metric.MESSAGES,
@@ -34,13 +34,13 @@ final class SameFiguresTest {
           Metric.BYTES,
           "(\\S+) bytes per operation",
           Metric.MEDIAN,
-          "latency +median (\\S+ ms)",
+          "  latency +median (\\S+ ms)",
           Metric.MAXIMUM,
-          "latency +median .*maximum (\\S+ ms)",
+          "  latency +median .*maximum (\\S+ ms)",
           Metric.STABLE_MEDIAN,
-          "stable latency: median (\\S+ ms)",
+          "stable latency +median (\\S+ ms)",
           Metric.STABLE_MAXIMUM,
-          "stable latency: .*maximum (\\S+ ms)",
+          "stable latency .*maximum (\\S+ ms)",
           Metric.OK,
           "availability +(\\S+ %)");
 
@@ -91,6 +91,17 @@ final class SameFiguresTest {
     return String.join("\n", browser.page().locator(selector).allInnerTexts());
   }
 
+  /** Searches the timeline, and waits until it shows only matching lines, and at least one. */
+  private static void search(String query) {
+    browser.page().locator("#messages input[type=search]").fill(query);
+    browser
+        .page()
+        .waitForCondition(() -> {
+          List<String> lines = browser.page().locator("#messages .lines li").allInnerTexts();
+          return !lines.isEmpty() && lines.stream().allMatch(line -> line.contains(query));
+        });
+  }
+
   private static String find(String pattern, String text) {
     return Pattern.compile(pattern)
         .matcher(text)
@@ -109,7 +120,7 @@ final class SameFiguresTest {
     "glomers.kafka.KafkaProgram, kafka, lost or duplicated",
     "glomers.txn.TxnProgram, txn-rw-register --consistency-models read-committed, satisfied read-committed"
   })
-  void all_views_show_the_same_figures(Class<?> program, String workload, String property)
+  void all_views_show_the_same_metrics(Class<?> program, String workload, String property)
       throws IOException, InterruptedException {
     String terminal = test(program, "-w " + workload);
     assertThat(text("#checked")).contains(property);
@@ -121,10 +132,12 @@ final class SameFiguresTest {
           .isEqualTo(text("#figures tr:has(span:text-is('" + metric.title() + "')) td"));
     }
     assertThat(text("#figures")).contains(find("availability .*\\((.*)\\)", terminal) + ".");
-    assertThat(text("#operations tr:has-text('all ok') td:last-child") + " ms")
+    assertThat(text("#operations tr:has-text('all successful') td:last-child") + " ms")
         .isEqualTo(Metric.MAXIMUM.text(stored));
     assertThat(text("#operations tr:has-text('stable latency') td:last-child"))
         .isEqualTo(Metric.STABLE_MAXIMUM.text(stored).replace(" ms", ""));
+    assertThat(text("#figures a")).isEqualTo("results.json");
+    search("took " + Metric.MAXIMUM.text(stored));
 
     openList();
     for (Metric metric : Metric.values()) {
@@ -136,7 +149,9 @@ final class SameFiguresTest {
   void kafka_has_a_plot_of_its_lag_and_explains_its_client_crashes()
       throws IOException, InterruptedException {
     test(KafkaProgram.class, "-w kafka --latency 20 --concurrency 4n -- --step clocks");
-    assertThat(text("#sentence")).contains("0 failed, 0 unknown", "on purpose");
+    assertThat(text("#sentence")).contains("succeeded, and none failed.", "on purpose");
+    search("on purpose");
+    assertThat(text("#messages .ends")).startsWith("c").doesNotContain("→");
     assertThat(text("#operations")).doesNotContain("crash, unknown");
     double measured =
         StoredRun.results(directory.resolve("store/latest"))
@@ -147,7 +162,7 @@ final class SameFiguresTest {
             .evaluate(
                 "Math.max(...Chart.getChart(document.querySelector('[aria-label*=lag]')).data.datasets[3].data.map(({ y }) => y))")
             .asDouble();
-    assertThat(plotted).isPositive().isCloseTo(measured, withinPercentage(0.2));
+    assertThat(plotted).isPositive().isEqualTo(measured);
   }
 
   @Test
@@ -173,5 +188,18 @@ final class SameFiguresTest {
                 .evaluate("document.querySelector('.runs').getBoundingClientRect().right")
                 .asDouble())
         .isLessThan(1366);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', none", "--loss 0.1, --loss 0.1"})
+  void the_latency_of_the_network_is_not_a_fault(String option, String faults)
+      throws IOException, InterruptedException {
+    test(BroadcastProgram.class, ("-w broadcast --latency 100 " + option).strip());
+    assertThat(text("#tested")).endsWith("; network latency 100 ms; faults: " + faults);
+    assertThat(text("#operations")).doesNotContain("faults");
+    openList();
+    assertThat(text("[data-label=Faults]").lines())
+        .containsExactly(faults, "network latency 100 ms");
+    assertThat(text("tbody")).contains("simulated");
   }
 }
