@@ -30,6 +30,7 @@ function showPlots(run, messages) {
     ),
     ...canvases.map((canvas, i) => element("div", { class: `plot ${i === 0 ? "latency" : "rate"}` }, canvas)),
     faultList(run),
+    element("h3", {}, "Latency over the whole run"),
     latencyTable(run.latency),
   );
   const drawQuantiles = addQuantilePlots(run, messages, canvases[0].parentElement);
