@@ -79,6 +79,22 @@ record Candidate(
     return new Candidate(program, label, shared, received, isNode, isRetired);
   }
 
+  /**
+   * Adds the topics that have a file of their own among the program's imports. That is evidence
+   * only if no other program shares those files. A file with several topics may merely define
+   * messages.
+   */
+  Candidate withImportedTopics() {
+    Set<Topic> topics = EnumSet.noneOf(Topic.class);
+    topics.addAll(handled);
+    program.importedSources().stream()
+        .map(file -> Comments.removedFrom(file).toLowerCase(Locale.ROOT))
+        .map(code -> topicsIn(code, Topic::isHandledBy))
+        .filter(ofFile -> ofFile.size() == 1)
+        .forEach(topics::addAll);
+    return new Candidate(program, label, topics, received, speaksProtocol, isRetired);
+  }
+
   /** Returns whether the program's library mentions the messages of a challenge. */
   boolean hasLibraryFor(String challenge) {
     String source = lowerCaseText(program.importedSources());

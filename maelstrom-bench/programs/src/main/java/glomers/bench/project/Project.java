@@ -242,13 +242,20 @@ public final class Project {
       return found;
     }
     Path scope = given.map(path -> real(workingDirectory.resolve(path))).orElse(root);
-    List<Candidate> all = mainPrograms(candidatesIn(root));
-    return all.stream()
-        .filter(it -> all.size() == 1 && it.hasLibraryFor(challenge))
+    return onlyProgram(candidatesIn(root)).stream()
+        .filter(it -> it.hasLibraryFor(challenge))
         .map(Candidate::program)
-        .filter(it -> it.path().startsWith(scope) && !Label.namesOtherWorkload(name(it)))
+        .filter(it -> it.path().startsWith(scope))
         .map(it -> withAdvice(new Choice(it, "the only program here"), challenge))
         .toList();
+  }
+
+  /** Returns the only main program, unless it is named after a workload outside the course. */
+  private Optional<Candidate> onlyProgram(List<Candidate> candidates) {
+    List<Candidate> programs = mainPrograms(candidates);
+    return programs.stream()
+        .filter(it -> programs.size() == 1 && !Label.namesOtherWorkload(name(it.program())))
+        .findFirst();
   }
 
   /** Leaves out the helpers of a build, and the retired programs unless there are no others. */
@@ -408,18 +415,23 @@ public final class Project {
             .filter(module -> !module.startsWith(directory))
             .map(SourceTree::files)
             .orElse(files);
-    return Stream.of(
-            JvmProgram.findAll(moduleFiles),
-            UnbuiltProgram.findAll(files),
-            GoProgram.findAll(files, builder),
-            CargoProgram.findAll(files, builder, problems),
-            FileProgram.findAll(files))
-        .flatMap(List::stream)
-        .filter(program ->
-            program.sources().stream().anyMatch(it -> it.startsWith(directory))
-                || program.path().startsWith(directory))
-        .sorted(Comparator.comparing(Program::path))
-        .map(this::candidate)
+    List<Candidate> candidates =
+        Stream.of(
+                JvmProgram.findAll(moduleFiles),
+                UnbuiltProgram.findAll(files),
+                GoProgram.findAll(files, builder),
+                CargoProgram.findAll(files, builder, problems),
+                FileProgram.findAll(files))
+            .flatMap(List::stream)
+            .filter(program ->
+                program.sources().stream().anyMatch(it -> it.startsWith(directory))
+                    || program.path().startsWith(directory))
+            .sorted(Comparator.comparing(Program::path))
+            .map(this::candidate)
+            .toList();
+    Optional<Candidate> only = onlyProgram(candidates).filter(_ -> directory.equals(root));
+    return candidates.stream()
+        .map(it -> only.equals(Optional.of(it)) ? it.withImportedTopics() : it)
         .toList();
   }
 

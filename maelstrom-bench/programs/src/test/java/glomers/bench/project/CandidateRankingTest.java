@@ -110,11 +110,11 @@ final class CandidateRankingTest {
   }
 
   @Test
-  void a_library_file_with_one_topic_counts_only_if_the_user_names_a_challenge() {
+  void the_only_program_solves_a_challenge_that_has_its_own_file_in_a_library() {
     writeEchoThatImportsLibrary();
     repository.write("lib/broadcast.go", "package lib\n\nvar types = " + BROADCAST);
 
-    assertThat(repository.find("3a")).isEmpty();
+    assertThat(repository.find("3a")).containsExactly(".");
     assertThat(repository.open("lib").choose("3a").program().path()).isEqualTo(repository.root());
     assertThat(repository.open("").findNamed("3a", Optional.of(Path.of(".")))).hasSize(1);
     assertThat(repository.open("").findNamed("4", Optional.empty())).isEmpty();

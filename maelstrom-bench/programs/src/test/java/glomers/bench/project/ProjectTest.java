@@ -524,4 +524,17 @@ final class ProjectTest {
 
     assertThat(repository.find("3a")).containsExactly("./serve");
   }
+
+  @Test
+  void a_handler_in_an_imported_file_counts_unless_another_program_may_use_it() {
+    repository.write(
+        "main.py", "#!/usr/bin/env python3\nfrom handlers import ids\ntype = 'echo_ok'");
+    repository.write("handlers/ids.py", "HANDLERS = {'generate': 'generate_ok'}  # unlike txn_ok");
+
+    assertThat(repository.find("2")).containsExactly("./main.py");
+    assertThat(repository.find("6a")).isEmpty();
+
+    repository.write("other.py", "#!/usr/bin/env python3\ntype = 'poll_ok'");
+    assertThat(repository.find("2")).isEmpty();
+  }
 }
