@@ -155,7 +155,7 @@ final class SameProgramTest {
       void write(Repository repository) {
         String modules = "<modules><module>node</module><module>library</module></modules>";
         String dependency =
-            "<groupId>example</groupId><artifactId>library</artifactId><version>1</version>";
+            "<groupId>example</groupId><artifactId>library</artifactId><version>1</version><scope>provided</scope>";
         repository.write("pom.xml", pom("all", "<packaging>pom</packaging>" + modules));
         repository.write(".mvn/jvm.config", QUICK_JVM);
         repository.write("library/pom.xml", pom("library", ""));

@@ -4,10 +4,12 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,14 +31,18 @@ enum JvmBuildTool {
       // Tests are neither compiled nor run. Maven needs the phase to resolve other modules' test
       // jars.
       command.addAll(List.of("--batch-mode", "--quiet", "-Dmaven.test.skip=true", "test-compile"));
-      command.addAll(List.of(CLASS_PATH_GOAL, "-DincludeScope=runtime"));
-      command.add("-Dmdep.outputFile=" + CLASS_PATH_FILE);
+      command.addAll(
+          List.of(
+              LIST_GOAL,
+              "-DoutputAbsoluteArtifactFilename",
+              "-DoutputEncoding=UTF-8",
+              "-DoutputFile=" + LIST_FILE));
       if (!root.equals(module)) {
         command.addAll(List.of("--also-make", "--projects", root.relativize(module).toString()));
       }
       builder.run(
           root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
-      String dependencies = SourceTree.text(module.resolve(CLASS_PATH_FILE)).strip();
+      String dependencies = classPathOf(SourceTree.text(module.resolve(LIST_FILE)));
       String classPath = module.resolve("target/classes") + File.pathSeparator + dependencies;
       return Result.of(javaHome, classPath, List.of(), root, configuration);
     }
@@ -75,10 +81,14 @@ enum JvmBuildTool {
     }
   };
 
-  private static final String CLASS_PATH_GOAL =
-      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
+  /** The goal {@code build-classpath} cannot select every scope except {@code test}. */
+  private static final String LIST_GOAL =
+      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:list";
 
-  private static final String CLASS_PATH_FILE = "target/maelstrom-bench.classpath";
+  private static final String LIST_FILE = "target/maelstrom-bench.dependencies";
+  private static final Pattern LISTED_DEPENDENCY =
+      Pattern.compile(
+          "(?m)^ +\\S+?:(?<scope>compile|runtime|provided|system):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
 
   private static final String ENABLE_PREVIEW = "--enable-preview";
 
@@ -132,6 +142,20 @@ enum JvmBuildTool {
         GRADLE_BUILDS.stream().map(module::resolve).anyMatch(Files::exists)
             || SourceTree.nearestFile(module, GRADLE_SETTINGS).isPresent();
     return Optional.of(GRADLE).filter(_ -> isGradle && !module.endsWith("buildSrc"));
+  }
+
+  /**
+   * Returns the class path for Maven's list of dependencies. Nothing else supplies a node with the
+   * scopes {@code provided} and {@code system}, so they are included. They come last, where they
+   * cannot hide another library's classes.
+   */
+  static String classPathOf(String list) {
+    return LISTED_DEPENDENCY
+        .matcher(list)
+        .results()
+        .sorted(Comparator.comparing(it -> it.group("scope").matches("provided|system")))
+        .map(it -> it.group("file"))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Returns a module's POM, followed by the POMs that list it as a module, directly or not. */
