@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  *     from each in several options
  * @param bin the value of {@code --bin}
  * @param arguments the node's arguments
- * @param hasVariables whether an argument is a variable or a placeholder, whose value is unknown
+ * @param hasVariables whether a variable or a placeholder, whose value is unknown, may hold an
+ *     argument
  * @param build the command before it, if that command seems to build a program
  */
 record TestLine(
@@ -133,13 +134,17 @@ record TestLine(
             .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
             .toList();
     List<Token> arguments = arguments(tokens, text);
+    // A variable before "--" may just as well hold options of Maelstrom.
+    List<Token> separated = tokens.stream().dropWhile(it -> !it.value().equals("--")).toList();
+    List<Token> known =
+        arguments.stream().filter(it -> !isVariable(it) || separated.contains(it)).toList();
     return Optional.of(
         new TestLine(
             file,
             number,
             challenges,
             value(words, "--bin"),
-            arguments.stream().map(Token::value).toList(),
+            known.stream().map(Token::value).toList(),
             arguments.stream().anyMatch(TestLine::isVariable),
             build));
   }

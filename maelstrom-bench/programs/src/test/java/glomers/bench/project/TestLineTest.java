@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class TestLineTest {
@@ -45,5 +46,22 @@ final class TestLineTest {
     assertThat(TestLine.findAll(root))
         .extracting(TestLine::challenges, TestLine::bin, TestLine::arguments)
         .containsExactly(tuple(List.of("3c"), "node.sh", List.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$debug, ''",
+    "\"$@\", ''",
+    "${flags} --rate 1, ''",
+    "gossip, gossip",
+    "$debug -- $mode, $mode"
+  })
+  void a_variable_is_an_argument_of_the_node_only_after_two_dashes(
+      String end, String arguments, @TempDir Path root) throws IOException {
+    Files.writeString(
+        root.resolve("test.sh"), "maelstrom test -w echo --bin node --node-count 1 " + end);
+
+    assertThat(String.join(" ", TestLine.findAll(root).getFirst().arguments()))
+        .isEqualTo(arguments);
   }
 }
