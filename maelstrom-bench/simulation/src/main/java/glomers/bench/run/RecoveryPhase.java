@@ -42,10 +42,6 @@ final class RecoveryPhase {
   private static final Set<String> UNANSWERED =
       Set.of("no-final-read", "unanswered-final-read", "unseen");
 
-  /** The anomalies of replicas that have not caught up yet. */
-  private static final Set<String> LAGGING =
-      Set.of("lost", "incomplete-node", "wrong-sum", "nodes-disagree", "divergence", "lost-write");
-
   /** Matches the keys and values of an operation, also within strings such as {@code "key-5"}. */
   private static final Pattern NUMBER = Pattern.compile("\\d{1,15}");
 
@@ -112,8 +108,7 @@ final class RecoveryPhase {
     run.loop.after(
         Math.min(Math.max(spentNanos, MAX_BACKOFF_NANOS), spanNanos - spentNanos),
         () -> {
-          if (kind == WorkloadKind.KAFKA) {
-            // Polls stay in the history, because they commit offsets, and later polls add to them.
+          if (run.workload.areFinalReadsCumulative()) {
             read(reads);
           } else if (obstacle == Obstacle.UNANSWERED || !traffic.isOnlyReactions()) {
             run.markAsRecovery(first);
@@ -147,14 +142,14 @@ final class RecoveryPhase {
   }
 
   private Optional<Verdict> checkConvergence() {
-    if (!kind.converges()) {
+    if (run.workload.anomaliesOfLag().isEmpty()) {
       return Optional.empty();
     }
     Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
     List<Operation> reads = run.history().stream().filter(not(Operation::isRecovery)).toList();
     try {
       return Optional.of(run.workload.briefChecker(excuses).check(reads));
-    } catch (IllegalArgumentException e) {
+    } catch (RuntimeException e) {
       return Optional.empty(); // the check of the whole run reports this error
     }
   }
@@ -178,18 +173,19 @@ final class RecoveryPhase {
 
   private Obstacle obstacle(Verdict verdict) {
     Set<String> types = verdict.anomalyCounts().keySet();
+    Set<String> lagging = run.workload.anomaliesOfLag();
     boolean countsAll = run.options.demands().rules() == RuleSet.ALL;
     boolean hasFailedForGood =
         verdict.anomalies().stream()
             .filter(one -> countsAll || one.rule() != Rule.OURS)
-            .anyMatch(one -> !UNANSWERED.contains(one.type()) && !LAGGING.contains(one.type()));
+            .anyMatch(one -> !UNANSWERED.contains(one.type()) && !lagging.contains(one.type()));
     if (hasFailedForGood) {
       return Obstacle.NONE;
     }
     if (!run.waiting.isEmpty() || types.stream().anyMatch(UNANSWERED::contains)) {
       return Obstacle.UNANSWERED;
     }
-    return types.stream().anyMatch(LAGGING::contains) ? Obstacle.LAGGING : Obstacle.NONE;
+    return types.stream().anyMatch(lagging::contains) ? Obstacle.LAGGING : Obstacle.NONE;
   }
 
   /**

@@ -21,6 +21,7 @@ import glomers.bench.options.TestOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -135,6 +136,13 @@ final class AdditionWorkload implements Workload {
   @Override
   public boolean trustsDefiniteErrors() {
     return dialect == BROADCAST;
+  }
+
+  @Override
+  public Set<String> anomaliesOfLag() {
+    return dialect == COUNTER
+        ? Set.of("wrong-sum", "nodes-disagree")
+        : Set.of("lost", "incomplete-node");
   }
 
   @Override

@@ -278,6 +278,17 @@ final class KafkaWorkload implements Workload {
   }
 
   @Override
+  public Set<String> anomaliesOfLag() {
+    return Set.of("lost-write");
+  }
+
+  /** Polls stay in the history, because they commit offsets, and later polls add to them. */
+  @Override
+  public boolean areFinalReadsCumulative() {
+    return true;
+  }
+
+  @Override
   public Optional<FinalPhase> finalPhase(Decisions decisions) {
     return Optional.of(
         new FinalPhase(

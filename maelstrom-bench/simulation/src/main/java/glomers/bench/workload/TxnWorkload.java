@@ -145,6 +145,11 @@ final class TxnWorkload implements Workload {
   }
 
   @Override
+  public Set<String> anomaliesOfLag() {
+    return Set.of("divergence", "lost-write");
+  }
+
+  @Override
   public Optional<FinalPhase> finalPhase(Decisions decisions) {
     return Optional.of(FinalPhase.ofReads(finalReads(), options.nodes().size(), true));
   }

@@ -108,6 +108,20 @@ public interface Workload {
     return Optional.empty();
   }
 
+  /**
+   * Returns the types of anomaly that the checker reports for replicas which only lag. Under a
+   * recovery deadline, clients repeat the final phase while it shows only these. If the set is
+   * empty, the final phase is never repeated for that reason.
+   */
+  default Set<String> anomaliesOfLag() {
+    return Set.of();
+  }
+
+  /** Returns whether repeated final reads add to the earlier ones, instead of superseding them. */
+  default boolean areFinalReadsCumulative() {
+    return false;
+  }
+
   /** Returns whether Maelstrom also has this final phase, or at least its first round. */
   default boolean isFinalPhaseMaelstroms() {
     return true;

@@ -7,16 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
+import glomers.bench.workload.Workloads;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,5 +149,30 @@ final class RecoveryPhaseTest {
         .contains(
             "commit_offsets requests got an error",
             "from offset 0, its commit_offsets request failed");
+  }
+
+  @Test
+  void a_registered_workload_repeats_the_final_reads_of_replicas_that_lag() {
+    Workloads.register(
+        "renamed-set", options -> Workloads.create(options.with("-w g-set")), "add", "read");
+    Consumer<SmallNode> slow =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on(
+              "add",
+              add -> {
+                values.add(add.get("element"));
+                add.reply();
+              });
+          node.on("read", read -> read.reply("value", values));
+          node.on("state", state -> state.get("values").forEach(values::add));
+          node.every(
+              20_000,
+              () -> node.others.forEach(peer -> node.send(peer, "state", "values", values)));
+        };
+
+    assertThat(Runs.summary(test("renamed-set", 2, "--recovery-deadline 60", slow)).validity())
+        .isEqualTo(Validity.VALID);
+    assertThat(Runs.summary(test("renamed-set", 2, DEADLINE, slow)).findings()).contains("lost");
   }
 }
