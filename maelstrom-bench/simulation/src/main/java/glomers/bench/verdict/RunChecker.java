@@ -136,7 +136,7 @@ public final class RunChecker {
       check("recovery", _ -> undecidedIf(untestedRecovery()));
     }
 
-    if (isTruncated() && uncheckedRequest().orElse(null) instanceof Operation request) {
+    if (isTruncated() && Timeouts.uncheckedRequest(run).orElse(null) instanceof Operation request) {
       String reason =
           "a client's %s request timed out, so the replay could not check its result. Look for a deadlock, or run the whole check";
       check("replies", _ -> undecidedIf(Optional.of(PlainText.format(reason, request.name()))));
@@ -272,23 +272,6 @@ public final class RunChecker {
     return found.toVerdict(Map.of());
   }
 
-  /**
-   * Returns a request whose timeout leaves a truncated run undecided. Without faults, a node's last
-   * request of any type does so. With faults, all requests of a type must have timed out, and so
-   * must the rest of the load unless they are final reads.
-   */
-  private Optional<Operation> uncheckedRequest() {
-    if (!run.isDisturbed()) {
-      return lastTimeout();
-    }
-    List<Operation> answered = run.history().stream().filter(one -> !hasTimedOut(one)).toList();
-    Set<String> functions = new HashSet<>(answered.stream().map(Operation::function).toList());
-    boolean isExcused = answered.stream().anyMatch(one -> one.finalRound() == 0);
-    return history.stream()
-        .filter(one -> !functions.contains(one.function()) && (one.isFinal() || !isExcused))
-        .findFirst();
-  }
-
   /** Returns whether a shrunk plan has no read to check, although its nodes answer. */
   private boolean isTooShortToRead(Verdict verdict) {
     return verdict
@@ -296,14 +279,7 @@ public final class RunChecker {
             .filter(Set.of(SetChecker.NOTHING_READ, CounterChecker.NO_FINAL_PHASE)::contains)
             .isPresent()
         && isTruncated()
-        && lastTimeout().isEmpty();
-  }
-
-  /** Returns a request that timed out, and was its node's last one of that type. */
-  private Optional<Operation> lastTimeout() {
-    Map<List<String>, Operation> last = new LinkedHashMap<>();
-    run.history().forEach(one -> last.put(List.of(one.node(), one.function()), one));
-    return last.values().stream().filter(RunChecker::hasTimedOut).findFirst();
+        && Timeouts.ofLastRequests(run).isEmpty();
   }
 
   private void check(String name, Checker checker) {
@@ -440,16 +416,12 @@ public final class RunChecker {
             && run.network().errors().keySet().stream().anyMatch(ProtocolError.Kind::isLateReply);
     if (run.isKnownToBeFaultFree() && !isReported) {
       history.stream()
-          .filter(RunChecker::hasTimedOut)
+          .filter(Timeouts::hasTimedOut)
           .findFirst()
           .map(one ->
               new Unanswered.Request(one.index(), one.name(), one.node(), one.invokedNanos()))
           .ifPresent(this::reportUnanswered);
     }
-  }
-
-  private static boolean hasTimedOut(Operation operation) {
-    return operation.errorKind() == Operation.ErrorKind.NO_ANSWER;
   }
 
   public static Diagnostic warningOf(Unanswered.Call call) {

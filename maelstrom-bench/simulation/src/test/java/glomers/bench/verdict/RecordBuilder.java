@@ -1,0 +1,67 @@
+package glomers.bench.verdict;
+
+import glomers.bench.fixture.Scenes;
+import glomers.bench.network.NetworkStatistics.Counts;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic;
+import glomers.bench.options.TestOptions;
+import glomers.bench.recording.NodeLogs;
+import glomers.bench.recording.Origins;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.recording.Unanswered;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Builds the record of a run of two nodes, with only the facts that decide its verdict. */
+final class RecordBuilder {
+  private static final long MILLI = 1_000_000;
+
+  final Scenes events = new Scenes();
+  RunRecord.Length length = RunRecord.Length.COMPLETE;
+  Map<Fate, Long> missed = Map.of();
+  Map<String, String> waiting = Map.of();
+  Map<String, String> exceptions = Map.of();
+  Optional<RunRecord.Failure> failure = Optional.empty();
+  Optional<RunRecord.Unresolved> unresolved = Optional.empty();
+  OptionalDouble busyPart = OptionalDouble.empty();
+  long setupMillis;
+
+  /** Moves the latest operation to a round of the final phase. */
+  void inFinalRound(int round) {
+    events.history().add(events.history().removeLast().inFinalRound(round));
+  }
+
+  RunRecord build(String workload, String options) {
+    RunRecord run = events.run();
+    var counts = new Counts(6, 6, 600);
+    return new RunRecord(
+        TestOptions.defaults(workload, 2).with(options),
+        run.history(),
+        run.faults(),
+        run.messages(),
+        0,
+        new Traffic(counts, counts, missed, 0, 0, Map.of()),
+        new RunRecord.Timing(
+            setupMillis * MILLI,
+            setupMillis * MILLI + run.timing().elapsedNanos(),
+            busyPart,
+            List.of(),
+            List.of(),
+            run.timing().memoryLosses(),
+            length),
+        new RunRecord.FinalState(waiting, exceptions, Map.of(), unresolved, Unanswered.NONE),
+        failure,
+        Optional.empty(),
+        NodeLogs.NONE,
+        List.of(),
+        Origins.NONE);
+  }
+
+  /** Returns the verdict, followed by the types of its anomalies. */
+  String verdict(String workload, String options) {
+    RunVerdict verdict = RunChecker.check(build(workload, options));
+    return (verdict.validity() + " " + String.join(" ", verdict.anomalyCounts().keySet())).strip();
+  }
+}
