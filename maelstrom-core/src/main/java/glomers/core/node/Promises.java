@@ -102,7 +102,17 @@ public record Promises(
    * Hardship#CLOCK} and those given.
    */
   public Promises toleratingStandardFaultsExcept(Hardship... exceptions) {
-    Set<Hardship> all = EnumSet.complementOf(EnumSet.of(Hardship.ONE_WAY, Hardship.CLOCK));
+    // Never extend this list: existing programs would then guarantee a fault that they do not know.
+    Set<Hardship> all =
+        EnumSet.of(
+            Hardship.PARTITION,
+            Hardship.PAUSE,
+            Hardship.KILL,
+            Hardship.LOSS,
+            Hardship.DUPLICATION,
+            Hardship.REORDERING,
+            Hardship.REPETITION,
+            Hardship.REPETITION_ELSEWHERE);
     all.removeAll(List.of(exceptions));
     return withFaults(all);
   }
