@@ -125,6 +125,18 @@ public record Challenge(
 
   private static final int UNEVEN_LATENCY_SEEDS = 4;
 
+  /**
+   * Polls one key slowly, until a commit has had the time and the requests that it may need to
+   * reach every node. That exposes nodes which forget commits.
+   */
+  private static final Settings OLD_COMMITS =
+      Settings.NONE
+          .with(TIME_LIMIT, 40)
+          .with(RATE, 8)
+          .with(KEY_COUNT, 1)
+          .with(MAX_WRITES_PER_KEY, 1_000)
+          .with(GENERATOR, TestOptions.Generator.STRICT);
+
   private static final int MACOS_CLOCK_TICK_NANOS = 1_000;
 
   /**
@@ -199,12 +211,16 @@ public record Challenge(
     if (kind.isCounter()) {
       runs.addAll(Collections.nCopies(FEW_WRITES_SEEDS, shortened(given, FEW_WRITES)));
     }
-    if (runs.size() == 1 && hardest().overriddenBy(given).number(NODE_COUNT) > 1) {
+    boolean hasPeers = hardest().overriddenBy(given).number(NODE_COUNT) > 1;
+    if (runs.size() == 1 && hasPeers) {
       // Only a second run preempts threads, and a peer's message can overlap a client's request.
       runs.add(shortened(given, CONTENTION));
     }
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
+      if (hasPeers) {
+        runs.add(shortened(given, OLD_COMMITS));
+      }
     }
     if (toleratesPartitions() && kind.converges()) {
       runs.addAll(

@@ -6,6 +6,8 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.engine.Clock;
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Latency;
@@ -170,5 +172,15 @@ final class ChallengeTest {
     assertThat(ids.withClock(crowded, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isFalse();
     Settings usual = Settings.NONE.with(Setting.CONCURRENCY, Setting.Count.perNode(1));
     assertThat(ids.withClock(usual, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isTrue();
+  }
+
+  @Test
+  void a_quick_run_finds_two_nodes_that_forget_every_commit() {
+    ProgramSource forgetful = SmallNode.program(BuggyNodes.log(List::of));
+    List<Settings> runs = challenge("5b").quickRunsOfSimulation(Settings.NONE);
+    TestOptions options = runs.getLast().toOptions().withSeed(runs.size());
+
+    assertThat(Runs.summary(new RunSpec(options, forgetful, List.of())).findings())
+        .contains("lost-commit");
   }
 }

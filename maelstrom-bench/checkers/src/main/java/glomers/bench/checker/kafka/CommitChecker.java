@@ -3,8 +3,10 @@ package glomers.bench.checker.kafka;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Checker;
+import glomers.bench.checker.Subject;
 import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -112,6 +114,7 @@ public record CommitChecker(long delayNanos) implements Checker {
             listing.node(),
             listed.isNumber() ? "offset " + listed : "no committed offset",
             listing.ended())
+        .about(Subject.ofKey(Json.text(key)))
         .shownBy(commit.poll, listing);
   }
 }

@@ -93,7 +93,9 @@ public final class HistoryText {
           ArrayNode pairs = msgs.putArray(word.substring(0, word.indexOf(':')));
           for (String pair : word.substring(word.indexOf(':') + 1).split(",")) {
             String[] parts = pair.split("=");
-            pairs.addArray().add(Long.parseLong(parts[0])).add(parts[1]);
+            if (!pair.isEmpty()) {
+              pairs.addArray().add(Long.parseLong(parts[0])).add(parts[1]);
+            }
           }
         }
       }
