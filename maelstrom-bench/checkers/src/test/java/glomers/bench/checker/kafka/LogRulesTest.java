@@ -1,0 +1,84 @@
+package glomers.bench.checker.kafka;
+
+import static glomers.bench.fixture.Verdicts.findings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests each rule of a log at its boundary. {@link KafkaMutantsTest} has a plain case of each. */
+final class LogRulesTest {
+  private static String check(String history) {
+    return findings(new KafkaChecker().check(HistoryText.parse(history.replace(';', '\n'))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # A polled message has a send that had begun, and did not fail.
+          G1a                                    | 0-1 p1 send k a fail; 2-3 p2 poll k@0 -> k:0=a
+          valid                                  | 0-1 p1 send k a info; 2-3 p2 poll k@0 -> k:0=a
+          valid                                  | 0-2 p2 poll k@0 -> k:0=a; 2-3 p1 send k a -> 0
+          G1c-realtime                           | 0-9 p2 poll k@0 -> k:0=a; 0-1 p3 poll k@0 -> k:0=a; 2-3 p1 send k a -> 0
+          G1c-realtime                           | 0-1 p2 poll k@0 -> k:0=a; 0-9 p3 poll k@0 -> k:0=a; 2-3 p1 send k a -> 0
+          # Only an acknowledged message must be polled.
+          unseen                                 | 0-1 p1 send k a -> 0; 2-3 p2 final poll k@0 -> k:
+          valid                                  | 0-1 p1 send k a info; 2-3 p2 final poll k@0 -> k:
+          inconsistent-offsets lost-write        | 0-1 p1 send k a -> 0; 0-1 p3 send k b info; 2-3 p2 poll k@0 -> k:0=b
+          # The offsets of one client and one key increase.
+          inconsistent-offsets nonmonotonic-send | 0-1 p1 send k a -> 5; 2-3 p1 send k b -> 5
+          valid                                  | 0-1 p1 send k a -> 5; 2-3 p2 send k b -> 4
+          valid                                  | 0-1 p1 send k a -> 5; 2-3 p1 send l b -> 4
+          # Maelstrom omits that check only if the client was assigned other keys between the sends.
+          nonmonotonic-send*                     | 0-1 p1 send k a -> 5; 1-2 p1 assign l -> l@0; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign k -> k@0; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p2 assign l -> l@0; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign l fail; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 assign l -> l@0; 1-2 p1 send k a -> 5; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 send k b -> 4; 2-3 p1 assign l -> l@0
+          # A committed offset is at most one above the offsets that may exist by then.
+          valid                                  | 0-1 p1 send k a -> 5; 2-3 p2 assign k -> k@6
+          phantom-commit*                        | 0-1 p1 send k a -> 5; 2-3 p2 assign k -> k@7
+          valid                                  | 0-2 p2 assign k -> k@1; 2-3 p1 send k a -> 0
+          phantom-commit*                        | 0-1 p2 assign k -> k@1; 2-3 p1 send k a -> 0
+          valid                                  | 0-1 p1 send k a info; 2-3 p3 poll k@0 -> k:5=a; 4-5 p2 assign k -> k@5
+          phantom-commit*                        | 0-1 p1 send k a info; 2-3 p2 assign k -> k@5; 4-5 p3 poll k@0 -> k:5=a
+          valid                                  | 0-1 p1 send k a info; 2-3 p3 poll k@0 info; 4-5 p2 assign k -> k@5; 6-7 p4 poll k@0 info
+          phantom-commit*                        | 0-1 p1 send k a fail; 2-3 p3 poll k@0 info; 4-5 p2 assign k -> k@5
+          """)
+  void a_history_has_exactly_the_findings_of_the_rules_that_it_breaks(
+      String expected, String history) {
+    assertThat(check(history)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          valid                       | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@1 -> k:2=b,3=c
+          int-nonmonotonic-poll       | 4-5 p2 poll k@0 -> k:0=a,0=a
+          int-nonmonotonic-poll       | 4-5 p2 poll k@3 -> k:3=c,2=b
+          int-poll-skip               | 4-5 p2 poll k@0 -> k:0=a,3=c
+          poll-skip                   | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@1 -> k:3=c
+          poll-skip*                  | 4-5 p2 poll k@2 -> k:3=c
+          nonmonotonic-poll           | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@1 -> k:0=a
+          nonmonotonic-poll*          | 4-5 p2 poll k@1 -> k:0=a
+          valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 assign l -> l@0; 6-7 p2 poll k@0 -> k:0=a
+          valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 rewind k -> k@0; 6-7 p2 poll k@0 -> k:0=a
+          late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          poll-skip*                  | 4-6 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          poll-skip* vanished-write*  | 4-5 p2 final poll k@2 -> k:3=c
+          valid                       | 4-5 p2 final poll k@2 -> k:2=b
+          # An imported history may lack the requested offsets.
+          valid                       | 4-5 p2 poll -> k:2=b; 6-7 p2 poll -> k:3=c
+          """)
+  void a_client_reads_a_sparse_log_in_order(String expected, String polls) {
+    String log =
+        "0-1 p1 send k a -> 0; 1-2 p1 send k b -> 2; 2-3 p1 send k c -> 3; 3-4 p1 poll k@0 -> k:0=a,2=b,3=c;";
+
+    assertThat(check(log + polls)).isEqualTo(expected);
+  }
+}

@@ -1,0 +1,86 @@
+package glomers.bench.checker.txn;
+
+import static glomers.bench.fixture.Verdicts.findings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.history.Deaths;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Pairs the smallest history that breaks each rule of the course's two consistency models with the
+ * nearest ones that do not.
+ */
+final class RegisterRulesTest {
+  private static String check(String model, Deaths excuses, String history) {
+    return findings(
+        TxnChecker.ofModels(List.of(model))
+            .excusing(excuses)
+            .check(TextHistory.parse(history.replace("; ", "\n"))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # A transaction reads its own latest write.
+          internal*              | a: w x 1, w x 2, r x 1
+          valid                  | a: w x 1, w x 2, r x 2
+          internal*              | a: w x 1, r x null
+          valid                  | a: w x 1, r y null
+          valid                  | a: r x null, w x 1, r x 1, w x 2, r x 2
+          future-read*           | a: r x 1, w x 1
+          # Every value was written to its key.
+          thin-air-read*         | a: w y 1; b: r x 1
+          valid                  | a: w x 1; b: r x 1
+          valid                  | a: w x 1 => unknown; b: r x 1
+          # Writes form no cycle.
+          G0                     | a [0..9]: w x 1, r y 2, w y 1; b [0..9]: w y 2, r x 1, w x 2
+          valid                  | a [0..9]: w x 1, w y 1; b [0..9]: w y 2, r x 1, w x 2
+          # Stale reads and lost updates are allowed.
+          valid                  | a: w x 1; a: r x null
+          valid                  | a: w x 1; b: r x 1, w x 2; c: r x 1, w x 3
+          # Every node ends with a value for each written key, and they agree in one of two rounds.
+          lost-write*            | a: w x 1; final b: r x null
+          valid                  | a: w x 1 => unknown; final b: r x null
+          valid                  | a: w x 1; final b: r x null; final2 b: r x 1
+          divergence*            | a: w x 1; b: w x 2; final a: r x 1; final c@n1: r x 2; final2 a: r x 1; final2 c@n1: r x 2
+          valid                  | a: w x 1; b: w x 2; final a: r x 1; final c@n1: r x 2; final2 a: r x 2; final2 c@n1: r x 2
+          valid                  | a: w x 1; b: w x 2; a: r x 1; c@n1: r x 2; final a: r x 1; final c@n1: r x 2
+          unanswered-final-read* | a: w x 1, w y 1; final a: r x 1
+          valid                  | a: w x 1, r y null; final a: r x 1
+          """)
+  void both_models_have_these_rules(String expected, String history) {
+    assertThat(check("read-uncommitted", Deaths.NONE, history)).isEqualTo(expected);
+    assertThat(check("read-committed", Deaths.NONE, history)).contains(expected.replace("*", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          G1a   | a: w x 1 => aborted; b: r x 1
+          valid | a: w x 1 => aborted; b: r x null
+          G1b   | a: w x 1, w x 2; b: r x 1
+          valid | a: w x 1, w x 2; b: r x 2
+          valid | a: w x 1, w y 2; b: r x 1
+          G1c   | a [0..9]: w x 1, r y 2; b [0..9]: w y 2, r x 1
+          valid | a [0..9]: w x 1, r y null; b [0..9]: w y 2, r x 1
+          """)
+  void only_read_committed_forbids_dirty_reads(String expected, String history) {
+    assertThat(check("read-committed", Deaths.NONE, history)).isEqualTo(expected);
+    assertThat(check("read-uncommitted", Deaths.NONE, history)).isEqualTo("valid");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0, valid", "n1, lost-write*"})
+  void a_crash_excuses_only_the_writes_of_its_own_node(String crashed, String expected) {
+    assertThat(
+            check("read-committed", new Deaths(Map.of(crashed, 8L)), "a: w x 1; final b: r x null"))
+        .isEqualTo(expected);
+  }
+}
