@@ -1,0 +1,300 @@
+package glomers.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.Body;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
+import glomers.core.message.Init;
+import glomers.core.message.InitOk;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.message.Request;
+import glomers.core.node.CallResult;
+import glomers.core.node.Context;
+import glomers.core.node.Node;
+import glomers.core.node.NodeProgram;
+import glomers.core.node.Options;
+import glomers.core.node.RequestFailed;
+import glomers.core.node.RequestId;
+import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.testing.NodeDriver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the runtime runs each request once, and sends one reply for each delivery. */
+final class RequestRulesTest {
+  @JsonTypeName("ask")
+  record Ask() implements Request {}
+
+  @JsonTypeName("ping")
+  record Ping() implements PeerMessage {}
+
+  @JsonTypeName("done")
+  record Done() implements Reply {}
+
+  private static final Init INIT = new Init("n0", List.of("n0", "n1"));
+  private static final Done DONE = new Done();
+  private static final RequestFailed REFUSAL = new RequestFailed(ErrorCode.ABORT, "refused");
+
+  private final List<Message<?>> handled = new ArrayList<>();
+  private final List<Message<?>> sent = new ArrayList<>();
+  private final NodeHost host =
+      new NodeHost(
+          NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()),
+          Options.parse(List.of()),
+          new RecordingPlatform());
+  private Consumer<Message<?>> handler = _ -> {};
+
+  @Test
+  void a_second_init_keeps_the_node_and_does_not_run_early_requests_again() {
+    Message<?> first = deliver("c1", 1, new Ask());
+    Message<?> second = deliver("n1", 2, new Ping());
+    deliver("c0", 1, INIT);
+    Object node = host.node().orElseThrow();
+
+    deliver("c0", 2, INIT);
+
+    assertThat(handled).containsExactly(first, second);
+    assertThat(host.node()).containsSame(node);
+    assertThat(repliesTo("c0")).containsExactly(new InitOk(), new InitOk());
+  }
+
+  @Test
+  void an_init_that_does_not_list_its_node_is_refused() {
+    deliver("c0", 1, new Init("n0", List.of("n1")));
+
+    assertThat(host.node()).isEmpty();
+    assertThat(((ErrorReply) sent.getFirst().body()).is(ErrorCode.MALFORMED_REQUEST)).isTrue();
+  }
+
+  @Test
+  void two_deliveries_of_a_waiting_request_get_two_replies() {
+    deliver("c0", 1, INIT);
+    Message<?> request = deliver("c1", 1, new Ask());
+    deliver("c1", 1, new Ask());
+
+    reply(request);
+    assertThat(host.hasUnansweredRequests()).isTrue();
+    reply(request);
+    reply(request);
+
+    assertThat(repliesTo("c1")).containsExactly(DONE, DONE);
+    assertThat(host.hasUnansweredRequests()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c2, 1", "c1, 2"})
+  void a_handler_may_answer_a_request_with_another_client_or_id(String client, long msgId) {
+    deliver("c0", 1, INIT);
+    Message<?> waiting = deliver("c1", 1, new Ask());
+    handler = _ -> reply(waiting);
+
+    deliver(client, msgId, new Ask());
+
+    assertThat(sent.getLast())
+        .isEqualTo(new Message<>("n0", "c1", DONE, OptionalLong.empty(), waiting.msgId()));
+  }
+
+  @Test
+  void a_node_may_answer_a_request_that_another_node_received() {
+    deliver("c0", 1, INIT);
+    reply(deliver("c1", 1, new Ask()));
+
+    reply(message("c1", 2, new Ask()));
+    reply(message("c2", 1, new Ask()));
+
+    assertThat(repliesTo("c1")).hasSize(2);
+    assertThat(repliesTo("c2")).hasSize(1);
+  }
+
+  @Test
+  void every_one_of_many_waiting_requests_gets_one_reply() {
+    deliver("c0", 1, INIT);
+    IntStream.range(0, 40).forEach(msgId -> deliver("c1", msgId, new Ask()));
+
+    handled.forEach(this::reply);
+    handled.forEach(this::reply);
+
+    assertThat(repliesTo("c1")).hasSize(40);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_refusal_is_sent_only_if_the_handler_has_not_replied(boolean hasReplied) {
+    deliver("c0", 1, INIT);
+    handler =
+        message -> {
+          if (hasReplied) {
+            reply(message);
+          }
+          throw REFUSAL;
+        };
+
+    deliver("c1", 1, new Ask());
+    deliver("n1", 1, new Ping());
+
+    assertThat(repliesTo("c1")).containsExactly(hasReplied ? DONE : REFUSAL.toReply());
+    assertThat(repliesTo("n1")).map(REFUSAL.toReply()::equals).containsExactly(!hasReplied);
+  }
+
+  @Test
+  void a_reply_to_an_earlier_call_does_not_suppress_the_refusal_of_a_later_one() {
+    deliver("c0", 1, INIT);
+    Message<?> earlier = deliver("n1", 1, new Ping());
+    handler =
+        _ -> {
+          reply(earlier);
+          throw REFUSAL;
+        };
+
+    deliver("n1", 2, new Ping());
+
+    assertThat(repliesTo("n1")).hasSize(2).endsWith(REFUSAL.toReply());
+  }
+
+  @Test
+  void a_failing_timer_does_not_end_the_node_if_another_handler_has_answered_its_request() {
+    deliver("c0", 1, INIT);
+    handler =
+        _ ->
+            host.context()
+                .after(
+                    Duration.ZERO,
+                    () -> {
+                      throw new IllegalStateException("timed out");
+                    });
+    reply(deliver("c1", 1, new Ask()));
+
+    host.runTimers();
+
+    assertThat(repliesTo("c1")).containsExactly(DONE);
+  }
+
+  @Test
+  void a_call_ends_at_its_first_response_and_leaves_no_backlog() {
+    var node =
+        new NodeDriver(NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()), "n0", 3);
+    List<CallResult<Done>> results = new ArrayList<>();
+    RetryPolicy policy = RetryPolicy.forever(Duration.ofSeconds(1), Duration.ofSeconds(1));
+    Ping ping = new Ping();
+    node.context()
+        .peers()
+        .forEach(peer -> node.context().call(peer, ping, Done.class, policy, results::add));
+    assertThat(node.takeSent()).map(NodeDriver.Sent::dest).containsExactly("n1", "n2");
+
+    node.receiveReply("n1", DONE);
+    node.receiveReply("n1", DONE);
+    node.advance(Duration.ofSeconds(2));
+
+    assertThat(results).map(CallResult::replyOrTimeout).containsExactly(DONE);
+    assertThat(node.takeSent()).map(NodeDriver.Sent::dest).containsOnly("n2");
+    assertThat(node.context().backlogBytes()).isPositive();
+    node.receiveReply("n2", REFUSAL.toReply());
+    assertThat(results.getLast().replyOrTimeout())
+        .isEqualTo(new ErrorReply(ErrorCode.TIMEOUT, "refused"));
+    assertThat(node.context().backlogBytes()).isZero();
+  }
+
+  @Test
+  void a_call_with_a_single_attempt_is_never_resent() {
+    var node =
+        new NodeDriver(NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()), "n0", 2);
+    List<CallResult<Done>> results = new ArrayList<>();
+    node.context()
+        .call("n1", new Ping(), Done.class, RetryPolicy.once(Duration.ofSeconds(1)), results::add);
+
+    node.advance(Duration.ofMillis(999));
+    assertThat(results).isEmpty();
+    node.advance(Duration.ofMillis(1));
+    node.receiveReply("n1", DONE);
+
+    assertThat(results).singleElement().isInstanceOf(CallResult.Failed.class);
+    assertThat(node.takeSent()).hasSize(1);
+  }
+
+  @Test
+  void only_a_request_with_a_message_id_can_be_a_retry() {
+    deliver("c0", 1, INIT);
+    Context context = host.context();
+    Message<?> numbered = message("c1", 1, new Ask());
+    Message<?> unnumbered = new Message<>("c1", "n0", new Ask());
+
+    assertThat(RequestId.orRandom(numbered, context))
+        .isEqualTo(RequestId.orRandom(numbered, context));
+    assertThat(RequestId.orRandom(unnumbered, context))
+        .isNotEqualTo(RequestId.orRandom(unnumbered, context));
+  }
+
+  private static Message<?> message(String src, long msgId, Body body) {
+    return new Message<>(src, "n0", body, OptionalLong.of(msgId), OptionalLong.empty());
+  }
+
+  private Message<?> deliver(String src, long msgId, Body body) {
+    Message<?> message = message(src, msgId, body);
+    host.receive(new Inbound.Delivered(message));
+    return message;
+  }
+
+  private void reply(Message<?> request) {
+    host.context().reply(request, DONE);
+  }
+
+  private List<Body> repliesTo(String dest) {
+    return sent.stream().filter(one -> one.dest().equals(dest)).<Body>map(Message::body).toList();
+  }
+
+  private final class RecordingNode implements Node<Ask, Ping> {
+    @Override
+    public void onRequest(Message<Ask> request) {
+      handled.add(request);
+      handler.accept(request);
+    }
+
+    @Override
+    public void onPeerMessage(Message<Ping> message) {
+      handled.add(message);
+      handler.accept(message);
+    }
+  }
+
+  private final class RecordingPlatform implements Platform {
+    private final RandomGenerator random = new SplittableRandom(1);
+
+    @Override
+    public long nanoTime() {
+      return 0;
+    }
+
+    @Override
+    public long wallClockMillis() {
+      return 0;
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return random;
+    }
+
+    @Override
+    public void transmit(Message<?> message) {
+      sent.add(message);
+    }
+
+    @Override
+    public void log(String line) {}
+  }
+}
