@@ -175,7 +175,8 @@ final class Game {
         plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();
     return run.verdict().validity().isFailure()
         ? new CheckedRun(
-            run.record(), Explainer.tested(run.verdict(), run.record(), experiment, isMinimal))
+            run.record(),
+            Explainer.tested(run.verdict(), run.record(), run.record(), experiment, isMinimal))
         : run;
   }
 

@@ -64,8 +64,11 @@ public record Advice(String sentence, Section section) {
   /**
    * Returns the most specific advice: on a node's crash, on an explanation, or else on duplicate
    * IDs.
+   *
+   * @param original the run before shrinking, for which the advice must hold too
    */
-  static Optional<Advice> of(FailureQueries failed, List<Explanation> explanations) {
+  static Optional<Advice> of(
+      FailureQueries failed, List<Explanation> explanations, RunRecord original) {
     RunRecord record = failed.recorded().record();
     WorkloadKind workload = WorkloadKind.of(record.options());
     return ofGoCrash(failed.recorded())
@@ -73,7 +76,7 @@ public record Advice(String sentence, Section section) {
             explanations.stream()
                 .filter(Advice::isShown)
                 .sorted(Comparator.comparing(one -> one.topic() == Topic.DELAY))
-                .filter(one -> fitsItsAdvice(one, failed.recorded()))
+                .filter(one -> fitsItsAdvice(one, failed.recorded(), original))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
         .or(() ->
@@ -92,7 +95,8 @@ public record Advice(String sentence, Section section) {
   }
 
   /** Returns whether an explanation's messages are those that the advice on its topic speaks of. */
-  private static boolean fitsItsAdvice(Explanation explanation, RecordQueries run) {
+  private static boolean fitsItsAdvice(
+      Explanation explanation, RecordQueries run, RunRecord original) {
     List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
       case LOOP -> messages.stream().noneMatch(Message::isToService);
@@ -107,6 +111,10 @@ public record Advice(String sentence, Section section) {
               && run.record().finalState().exceptions().isEmpty()
               && run.record().options().nodes().stream().noneMatch(run::hasExited)
               && messages.stream().anyMatch(one -> one.isRequest() && one.reply().isEmpty());
+      // The replay of a shrunk plan is too short to show that a program never sends anything.
+      case NO_REPLICATION ->
+          original.timing().length() == RunRecord.Length.COMPLETE
+              && original.network().servers().sendCount() == 0;
       case LOSS -> messages.stream().noneMatch(run::isSenderRetrying);
       default -> true;
     };
@@ -158,7 +166,7 @@ public record Advice(String sentence, Section section) {
               Section.FLOODING);
       case FAILED_REQUEST ->
           advice(
-              "A request that was refused has had no effect, and one without a reply may or may not take effect.",
+              "A request with a definite error has had no effect. After a timeout, or error 0 or 13, it may or may not take effect.",
               Section.ERRORS);
       case GROWTH ->
           advice(
@@ -174,7 +182,7 @@ public record Advice(String sentence, Section section) {
                       : workload.isTransactional() ? Section.WRITE_ORDER : Section.FLOODING);
       case LOSS ->
           advice(
-              "The network may drop any message, whether request or reply, without notice.",
+              "The network may drop any message between nodes, whether request or reply, without notice.",
               Section.RETRIES);
       case DUPLICATION -> advice("A message may be delivered more than once.", Section.DUPLICATES);
       case RESTART ->
@@ -191,7 +199,7 @@ public record Advice(String sentence, Section section) {
           advice("Of the key-value services, only lin-kv rules out stale reads.", Section.SEQ_KV);
       case SHARED_KEY ->
           advice(
-              "Each entry of each log needs its own key in the store. Numbers that are joined without a separator can collide.",
+              "Entries that are written separately need different keys in the store. Numbers that are joined without a separator can collide.",
               Section.LIN_KV);
       case DELAY ->
           advice(

@@ -33,6 +33,13 @@ public final class Explainer {
 
   /** Adds what the run recorded to a verdict. A valid verdict gets at most a warning. */
   public static RunVerdict explained(RunVerdict verdict, RunRecord record) {
+    return explained(verdict, record, record);
+  }
+
+  /**
+   * Adds what a shrunk run recorded to its verdict, with advice that also fits the original run.
+   */
+  public static RunVerdict explained(RunVerdict verdict, RunRecord record, RunRecord original) {
     RecordQueries run = new RecordQueries(record);
     if (verdict.validity() == Validity.VALID) {
       RunVerdict located =
@@ -45,7 +52,8 @@ public final class Explainer {
           .orElse(located);
     }
     FailureQueries failed = new FailureQueries(run, verdict.anomalies());
-    return explained(verdict, failed, Optional.empty(), Facts.untested(failed), List.of());
+    return explained(
+        verdict, failed, original, Optional.empty(), Facts.untested(failed), List.of());
   }
 
   /**
@@ -53,12 +61,14 @@ public final class Explainer {
    * what the run recorded.
    *
    * @param record a run with its messages and its plan
+   * @param original the run before shrinking, for which the advice must hold too
    * @param experiment runs a plan, and returns its verdict; UNKNOWN if time has run out
    * @param isMinimal whether the failure is known to need every fault and decision of its plan
    */
   public static RunVerdict tested(
       RunVerdict verdict,
       RunRecord record,
+      RunRecord original,
       Function<Plan, Validity> experiment,
       boolean isMinimal) {
     FailureQueries failed = new FailureQueries(new RecordQueries(record), verdict.anomalies());
@@ -67,7 +77,7 @@ public final class Explainer {
     // With processes there is time for only some experiments, so they rule out no suspect.
     boolean isUntested = cause.isEmpty() && record.plan().orElseThrow().clock() == Clock.REAL;
     Optional<Explanation> fact = isUntested ? Facts.untested(failed) : Facts.find(failed);
-    return explained(verdict, failed, cause, fact, isMinimal ? all : List.of());
+    return explained(verdict, failed, original, cause, fact, isMinimal ? all : List.of());
   }
 
   /** Returns the first anomaly that replies had proved before a run was aborted. */
@@ -89,6 +99,7 @@ public final class Explainer {
   private static RunVerdict explained(
       RunVerdict verdict,
       FailureQueries failed,
+      RunRecord original,
       Optional<Explanation> cause,
       Optional<Explanation> found,
       List<Disturbance> needed) {
@@ -122,7 +133,7 @@ public final class Explainer {
             sections);
     RunVerdict explained =
         failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);
-    return Advice.of(failed, explanations)
+    return Advice.of(failed, explanations, original)
         .map(advice -> explained.with(new Diagnostic(Diagnostic.Kind.ADVICE, advice.toString())))
         .orElse(explained);
   }

@@ -95,10 +95,13 @@ public final class Summary {
         traceIndex = traced.contains(reason) ? lines.size() : traceIndex;
       }
     }
+    // A failed run may have been shrunk, so the models that held in it say nothing about the
+    // program.
     List<String> model =
         CheckedModels.of(verdict, record.checkedHistory())
             .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
-            .map(models -> "  model         " + models.describe())
+            .map(models ->
+                "  model         " + (isFailure ? models.requirement() : models.describe()))
             .stream()
             .toList();
     // Every event and every quoted line says more than the counts of other anomalies.

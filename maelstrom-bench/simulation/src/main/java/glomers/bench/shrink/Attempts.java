@@ -271,6 +271,9 @@ sealed class Attempts permits ProcessAttempts {
    * @param endNanos the clock's time at which to give up with UNKNOWN
    */
   Validity verdictOf(Plan plan, long endNanos) {
+    if (clock.nanoTime() - endNanos > 0) {
+      return Validity.UNKNOWN;
+    }
     return run(RunSpec.of(plan, program), false, RunObserver.NONE, endNanos)
         .map(this::validityOfControl)
         .orElse(Validity.UNKNOWN);
@@ -305,8 +308,14 @@ sealed class Attempts permits ProcessAttempts {
         : record;
   }
 
-  /** Returns a run's record with its messages, and with the source lines that sent them. */
-  RunRecord withOrigins(CheckedRun run) {
+  /**
+   * Returns a run's record with its messages, and with the source lines that sent them if time is
+   * left.
+   */
+  RunRecord withOrigins(CheckedRun run, long endNanos) {
+    if (clock.nanoTime() - endNanos > 0) {
+      return withMessages(run);
+    }
     RunSpec spec = RunSpec.of(run.record().plan().orElseThrow(), program);
     return Watchdog.runWhileShrinking(
         hasHung, () -> OriginReplay.addOrigins(withMessages(run), spec));

@@ -53,9 +53,10 @@ import java.util.function.IntConsumer;
  *       is therefore not shrunk. Unless the node {@linkplain WrongReplies#isRejection rejected} the
  *       request, {@code never-ok} needs a recovery deadline, which only a simulation can be given
  *       afterwards.
- *   <li>A failure before the clients start is not shrunk.
- *   <li>All simulated failures share one time limit, and the experiments that find the cause may
- *       take another quarter of that time.
+ *   <li>A failure before the clients start is not shrunk, and neither is a hang that only a time
+ *       limit ends.
+ *   <li>All simulated failures share one time limit, which includes the replays of the original
+ *       run. The experiments that find the cause may take another quarter of that time.
  * </ul>
  */
 public final class Shrinker {
@@ -231,7 +232,10 @@ public final class Shrinker {
                 Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
             .orElse(attempts.best());
     boolean isMinimal = minimal.filter(run -> run == smallest).isPresent();
-    long endNanos = clock.nanoTime() + budgetNanos / EXPERIMENT_SHARE;
+    long endNanos =
+        startNanos
+            + Math.min(clock.nanoTime() - startNanos, budgetNanos)
+            + budgetNanos / EXPERIMENT_SHARE;
     return result(original, smallest, isMinimal, Optional.empty(), endNanos);
   }
 
@@ -246,7 +250,7 @@ public final class Shrinker {
       boolean isMinimal,
       Optional<Replays> replays,
       long endNanos) {
-    RunRecord record = attempts.withOrigins(smallest);
+    RunRecord record = attempts.withOrigins(smallest, endNanos);
     CheckedRun checked = new CheckedRun(record, RunChecker.check(record));
     RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
     boolean isReliable = isSimulated || replays.filter(Replays::areReliable).isPresent();
@@ -255,8 +259,12 @@ public final class Shrinker {
             record,
             isReliable
                 ? Explainer.tested(
-                    verdict, record, plan -> attempts.verdictOf(plan, endNanos), isMinimal)
-                : Explainer.explained(verdict, record));
+                    verdict,
+                    record,
+                    original.record(),
+                    plan -> attempts.verdictOf(plan, endNanos),
+                    isMinimal)
+                : Explainer.explained(verdict, record, original.record()));
     Extent ifFinished = isReliable ? Extent.MINIMAL : Extent.INTERMITTENT;
     Plan smallestPlan = smallest.record().plan().orElseThrow();
     // A crash ends the run anyway, and the final phase tests more of a fixed program.

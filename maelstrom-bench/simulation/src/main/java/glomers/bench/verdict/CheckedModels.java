@@ -87,9 +87,7 @@ public record CheckedModels(
 
   /** Describes the required models, and the strongest models that were satisfied. */
   public String describe() {
-    return String.join(", ", required)
-        + " required (--consistency-models)"
-        + outcome().map("; "::concat).orElse("");
+    return requirement() + outcome().map("; "::concat).orElse("");
   }
 
   /** Names the strongest models that were satisfied, or says that the runs tested none. */
@@ -107,5 +105,10 @@ public record CheckedModels(
     return strongest.isEmpty()
         ? Optional.empty()
         : Optional.of("strongest that held: " + String.join(", ", strongest));
+  }
+
+  /** Describes only the required models. */
+  public String requirement() {
+    return String.join(", ", required) + " required (--consistency-models)";
   }
 }

@@ -211,6 +211,7 @@ final class CausesTest {
         Explainer.tested(
             RunChecker.check(run.record()),
             run.record(),
+            run.record(),
             plan -> Runs.summary(RunSpec.of(plan, SmallNode.program(storesNothing))).validity(),
             false);
     assertThat(run.record().isDisturbed()).isTrue();
@@ -448,6 +449,7 @@ final class CausesTest {
         Explainer.tested(
             RunChecker.check(record),
             record,
+            record,
             control -> {
               controls.add(control);
               return control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID;
@@ -470,7 +472,7 @@ final class CausesTest {
             .record();
 
     RunVerdict tested =
-        Explainer.tested(RunChecker.check(record), record, _ -> Validity.VALID, false);
+        Explainer.tested(RunChecker.check(record), record, record, _ -> Validity.VALID, false);
 
     assertThat(tested.evidence().explanations())
         .map(Explanation::topic)

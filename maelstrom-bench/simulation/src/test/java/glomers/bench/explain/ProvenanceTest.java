@@ -53,7 +53,7 @@ final class ProvenanceTest {
                 test("kafka", 1, "--generator strict", BuggyNodes::sharesSlotsBetweenLogs)))
         .containsPattern(
             "(?s)send 101 to key \\d.*write key=slot0 value=101.*send 102 to key \\d.*write key=slot0 value=102")
-        .contains("to key \"slot0\" in lin-kv", "which replaced the 101", "needs its own key");
+        .contains("to key \"slot0\" in lin-kv", "which replaced the 101", "need different keys");
   }
 
   @Test
@@ -273,7 +273,10 @@ final class ProvenanceTest {
     var failed = new FailureQueries(new RecordQueries(scenes.run()), List.of(lost));
 
     assertThat(scenes.trace(lost).lines()).flatMap(Trace.Line::messages).contains(0L, 2L);
-    assertThat(Advice.of(failed, List.of(Facts.untested(failed).orElseThrow()))).isEmpty();
+    assertThat(
+            Advice.of(
+                failed, List.of(Facts.untested(failed).orElseThrow()), failed.recorded().record()))
+        .isEmpty();
   }
 
   @Test

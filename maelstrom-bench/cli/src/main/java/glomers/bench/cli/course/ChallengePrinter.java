@@ -4,6 +4,7 @@ import static glomers.bench.options.Setting.RULES;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.course.Challenge;
 import glomers.bench.explain.BusiestSender;
@@ -132,9 +133,7 @@ final class ChallengePrinter {
     solution.regressions().originOf(failure).ifPresent(remarks::add);
     outcome.measureIntermittence().ifPresent(remarks::add);
     if (outcome.isOverBudget()) {
-      remarks.add(
-          "  next          the course may tolerate this. Processes have no budget: "
-              + command.commandAsProcesses(challenge.id()));
+      remarks.add(FailureOutput.AFTER_STORM);
     }
     Optional<RunRecord> recorded = failure.run().map(CheckedRun::record);
     if (solution.runtimes().arguments().isEmpty()

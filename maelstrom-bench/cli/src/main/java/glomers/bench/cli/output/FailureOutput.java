@@ -34,6 +34,10 @@ import java.util.function.Supplier;
  */
 public record FailureOutput(Terminal terminal, TestedProgram program, Optional<Path> store) {
 
+  /** The next step after a message storm. As processes, such nodes could overload the machine. */
+  public static final String AFTER_STORM =
+      "  next          fix the loop that keeps sending messages, so that the run can finish";
+
   /** The lines that a check's findings and remarks share. A shrunk run needs less context. */
   private static final int MAX_LINES = 15;
 
@@ -125,7 +129,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     Optional<Shrunk> shrunk = failure.spec().isSimulated() ? shrink(failure) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     findings(failure, shrunk, Summary.MAX_FINDING_LINES).stream()
-        .filter(line -> !above.contains(line))
+        .filter(line -> above.stream().noneMatch(printed -> printed.startsWith(line)))
         .forEach(terminal::println);
   }
 

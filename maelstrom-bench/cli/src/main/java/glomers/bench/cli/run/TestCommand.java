@@ -225,8 +225,7 @@ public final class TestCommand extends Subcommand {
     if (verdict.hasSymptom() && failure.isPresent()) {
       List<String> files = new ArrayList<>();
       if (run.record().isRunaway() && verdict.validity() == Validity.UNKNOWN) {
-        files.add(
-            "  next          processes have no budget of work; to go on with them, test without --simulate");
+        files.add(FailureOutput.AFTER_STORM);
       }
       path.ifPresent(where -> files.add("  files         " + where));
       if (isSimulated) {
