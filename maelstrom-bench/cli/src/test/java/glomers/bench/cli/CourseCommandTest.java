@@ -200,7 +200,7 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .contains(
             "\nINVALID  4 fails in the course's scenario",
-            "Maelstrom shows this bug only intermittently");
+            "failed, so Maelstrom may miss this bug");
   }
 
   @Test
@@ -211,7 +211,8 @@ final class CourseCommandTest {
     assertThat(List.of(run("4" + options).out(), run("all" + options).out()))
         .allSatisfy(out ->
             assertThat(out)
-                .containsSubsequence("4 fails in a quick run", "may show this bug only rarely"));
+                .containsSubsequence(
+                    "4 fails in a quick run", "own test passed", "may miss this bug"));
   }
 
   @Test
@@ -356,7 +357,8 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .containsSubsequence(
             "\nUNKNOWN  1 has no verdict", "1 node, 1 operation", "Message storm", "budget of work")
-        .containsPattern("Processes have no budget: .* 1 -C \\S+ --store \\S+ --processes\n");
+        .contains("  next          fix the loop")
+        .doesNotContain("may tolerate", "--processes");
     assertThat(bench.status()).isEqualTo(2);
   }
 

@@ -223,7 +223,8 @@ final class SourceLinesTest {
             while True: len("")  # loop
             """);
 
-    assertThat(BenchCli.run("1 --no-store --shrink-seconds 1", node.toString()).out())
-        .containsOnlyOnce("n0 hung in " + TestPrograms.lineWith("loop", node));
+    assertThat(BenchCli.run("1 --no-store", node.toString()).out())
+        .containsOnlyOnce("n0 hung in " + TestPrograms.lineWith("loop", node))
+        .doesNotContain("failing run", "Not shrunk");
   }
 }

@@ -273,7 +273,7 @@ final class Tracer {
     }
     String where = line.map(" in "::concat).orElse("");
     if (node.threadsOf(thread.process).size() == 1) {
-      throw new Guest.Breakdown("hung" + where + " and was stopped");
+      throw Guest.Breakdown.ofHang(where, "");
     }
     throw new Guest.Unsupported(
         PlainText.format(

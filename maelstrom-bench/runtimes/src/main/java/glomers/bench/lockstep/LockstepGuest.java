@@ -263,7 +263,10 @@ final class LockstepGuest extends StreamGuest {
     return world.nanoTimeAfter(nanos);
   }
 
-  /** Describes a crash or a hang from the stack trace that the interpreter printed. */
+  /**
+   * Describes a crash, or throws the error for a hang, from the stack trace that the interpreter
+   * printed.
+   */
   private String death(String trace) {
     if (trace.startsWith("Fatal")) {
       return "crashed" + place(trace) + ": " + trace.lines().findFirst().get();
@@ -276,7 +279,7 @@ final class LockstepGuest extends StreamGuest {
           "The bench cannot interrupt it repeatably."
               + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
     }
-    return "hung" + place(trace) + " and was stopped";
+    throw hang(place(trace));
   }
 
   /** Returns the innermost source line in the program's own code, or else in any code. */

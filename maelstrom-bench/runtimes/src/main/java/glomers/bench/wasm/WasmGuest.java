@@ -134,7 +134,7 @@ final class WasmGuest extends StreamGuest {
   private String sentence(Throwable end) {
     return switch (end) {
       case WasiExitException exit -> "exited with status " + exit.exitCode();
-      case WasmInterruptedException _ -> "hung" + place(end) + " and was stopped";
+      case WasmInterruptedException _ -> throw hang(place(end));
       case StackOverflowError _ -> "overflowed its stack" + place(end);
       case WasmEngineException trap when trap.getCause() instanceof StackOverflowError cause ->
           sentence(cause);

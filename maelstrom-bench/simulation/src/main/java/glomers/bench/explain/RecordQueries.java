@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.toSet;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.LastStep;
 import glomers.bench.node.log.LogLine;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -224,6 +226,33 @@ final class RecordQueries {
   /** Returns whether the run was aborted because this node exited. */
   boolean hasExited(String node) {
     return result.failure().filter(failure -> failure.ended().equals(node)).isPresent();
+  }
+
+  /** Returns whether a message arrived, but its receiver ended before it could read the message. */
+  boolean isUnread(TracedMessage message) {
+    long arrivedNanos = result.timing().beganNanos() + message.endNanos();
+    return message.hasArrived()
+        && hasExited(message.dest())
+        && result
+            .failure()
+            .flatMap(RunRecord.Failure::lastStep)
+            .filter(step -> arrivedNanos > step.lastInputNanos())
+            .isPresent();
+  }
+
+  /** Returns whether a node failed after it got this last message together with a due timer. */
+  boolean racedWithTimer(TracedMessage message) {
+    return hasExited(message.dest())
+        && result
+            .failure()
+            .flatMap(RunRecord.Failure::lastStep)
+            .filter(LastStep::wasTimerDue)
+            .stream()
+            .flatMap(step ->
+                receivedUntil(message.dest(), step.lastInputNanos() - result.timing().beganNanos())
+                    .stream()
+                    .limit(1))
+            .anyMatch(last -> last.traced().equals(message));
   }
 
   Handlers handlers() {

@@ -297,7 +297,13 @@ final class TraceBuilder {
   }
 
   private Set<String> remarksOn(TracedMessage message) {
-    return remarks.getOrDefault(message, Set.of());
+    Set<String> all = new LinkedHashSet<>(remarks.getOrDefault(message, Set.of()));
+    if (run.isUnread(message)) {
+      all.add("not yet read when " + message.dest() + " failed");
+    } else if (run.racedWithTimer(message)) {
+      all.add("a timer was due too, and may have run first");
+    }
+    return all;
   }
 
   private static String withRemarks(String fate, Set<String> remarks) {

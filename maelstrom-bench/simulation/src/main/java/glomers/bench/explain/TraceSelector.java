@@ -317,7 +317,9 @@ public final class TraceSelector {
             .filter(one ->
                 line.isPresent() && run.handlerOf(one).map(Frame::withoutFunction).equals(line));
     Stream<Message> recent =
-        received.stream().takeWhile(one -> nanos - one.arrivedNanos() <= MAX_HANDLING_NANOS);
+        received.stream()
+            .filter(one -> !run.isUnread(one.traced()))
+            .takeWhile(one -> nanos - one.arrivedNanos() <= MAX_HANDLING_NANOS);
     Stream.concat(recorded, recent)
         .findFirst()
         .ifPresent(one ->

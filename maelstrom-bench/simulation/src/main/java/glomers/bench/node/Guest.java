@@ -86,6 +86,7 @@ public interface Guest {
     private static final long serialVersionUID = 1L;
 
     private final String advice;
+    private boolean isHang;
 
     public Breakdown(String what) {
       this(what, "");
@@ -106,6 +107,21 @@ public interface Guest {
     public Breakdown(Unsupported refusal) {
       super(refusal.reason(), refusal);
       this.advice = "";
+    }
+
+    /**
+     * Creates the error for a step that used up its limit of real time.
+     *
+     * @param place a phrase such as {@code " in node.py:7"}; empty if the line is unknown
+     */
+    public static Breakdown ofHang(String place, String advice) {
+      var hang = new Breakdown("hung" + place + " and was stopped", advice);
+      hang.isHang = true;
+      return hang;
+    }
+
+    boolean isHang() {
+      return isHang;
     }
 
     public Optional<String> advice() {

@@ -69,6 +69,7 @@ public final class ServerNode implements Receiver {
   private Guest latest;
 
   private boolean isPaused;
+  private Optional<LastStep> lastStep = Optional.empty();
   private Consumer<String> onEnd = reason -> {};
 
   ServerNode(
@@ -250,6 +251,11 @@ public final class ServerNode implements Receiver {
     return output.exception();
   }
 
+  /** Returns the step in which the program failed, if there was one. */
+  public Optional<LastStep> lastStep() {
+    return lastStep;
+  }
+
   private void fail(Throwable e) {
     boolean isBreakdown = e instanceof Guest.Breakdown;
     if (disk.hasRefused() && (isBreakdown || e instanceof UncheckedIOException)) {
@@ -268,6 +274,11 @@ public final class ServerNode implements Receiver {
     if (!(e instanceof AssertionError)) { // a failed assertion may come from a test's listener
       kill();
     }
+    boolean isHang = e instanceof Guest.Breakdown end && end.isHang();
+    // Other guests run their timers in steps of their own.
+    boolean wasTimerDue =
+        latest instanceof StreamGuest && timerBeforeReceiveNanos <= lastReceiveNanos;
+    lastStep = Optional.of(new LastStep(isHang, lastReceiveNanos, wasTimerDue));
     output.crashed(sentence);
   }
 

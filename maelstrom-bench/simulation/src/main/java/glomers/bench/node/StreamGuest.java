@@ -74,6 +74,12 @@ public abstract class StreamGuest implements Guest {
    */
   protected abstract String goOn();
 
+  /** Returns the error that {@link #goOn} throws for a hang; see {@link Breakdown#ofHang}. */
+  protected final Breakdown hang(String place) {
+    errors.endOpen();
+    return Breakdown.ofHang(place, "");
+  }
+
   private void run() {
     String end = goOn();
     if (!end.isEmpty()) {

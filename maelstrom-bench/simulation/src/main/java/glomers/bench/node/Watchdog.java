@@ -33,8 +33,8 @@ public final class Watchdog {
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The limit for one step while a hang is being shrunk, which reproduces the hang many times. It
-   * cannot be much lower, because some healthy nodes need a second to start.
+   * The limit for one step once a smaller run of another failure has hung, because further attempts
+   * may hang too. It cannot be much lower, because some healthy nodes need a second to start.
    */
   private static final long MAX_SHRINKING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -165,8 +165,7 @@ public final class Watchdog {
             .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
             .map(frame -> " in " + frame)
             .reduce((inner, outer) -> isBlocked() ? inner : outer);
-    return new Breakdown(
-        "hung" + place.orElse("") + " and was stopped", isJavaNode ? INSTEAD_OF_WAITING : "");
+    return Breakdown.ofHang(place.orElse(""), isJavaNode ? INSTEAD_OF_WAITING : "");
   }
 
   /** Returns whether a Java node waits at one line. In a loop, the innermost line would vary. */

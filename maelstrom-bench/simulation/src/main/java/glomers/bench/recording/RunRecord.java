@@ -10,6 +10,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.Traffic;
+import glomers.bench.node.LastStep;
 import glomers.bench.node.log.LogLine;
 import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.options.TestOptions;
@@ -314,6 +315,11 @@ public record RunRecord(
     return history.stream().filter(one -> !one.isRecovery() || one.index() == lastAttempt).toList();
   }
 
+  /** Returns whether a node hung until a time limit stopped it, which makes every replay slow. */
+  public boolean endsInHang() {
+    return failure.flatMap(Failure::lastStep).filter(LastStep::isHang).isPresent();
+  }
+
   /** Returns the operation with the given {@link Operation#index}. */
   public Operation operation(int index) {
     return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
@@ -352,12 +358,14 @@ public record RunRecord(
    * @param isCrash true if a node died or never started, false if it misbehaved
    * @param ended the node whose exit aborted the run; empty if no node exited
    * @param runaway how the nodes exceeded their budget of work, if that aborted the run
+   * @param lastStep the step in which a simulated node ended. Earlier releases did not record it
    */
   public record Failure(
       boolean isCrash,
       String sentence,
       String ended,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Runaway> runaway) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Runaway> runaway,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LastStep> lastStep) {
 
     /** Accepts the records of earlier releases, in which only the sentence identifies a storm. */
     public Failure {
@@ -367,7 +375,7 @@ public record RunRecord(
     }
 
     public Failure(boolean isCrash, String sentence, String ended) {
-      this(isCrash, sentence, ended, Optional.empty());
+      this(isCrash, sentence, ended, Optional.empty(), Optional.empty());
     }
 
     /** Creates a failure in which no node exited. */

@@ -66,7 +66,12 @@ final class Cluster {
     ServerNode.Factory factory = run.spec.program().nodes(names.size(), run.spec.arguments());
     for (String name : names) {
       FailureListener listener =
-          (isCrash, sentence) -> run.failed(new Failure(isCrash, sentence, isCrash ? name : ""));
+          (isCrash, sentence) ->
+              run.failed(
+                  isCrash
+                      ? new Failure(
+                          true, sentence, name, Optional.empty(), nodes.get(name).lastStep())
+                      : new Failure(false, sentence));
       var output =
           new NodeOutput(name, run.loop, run.network, run.observer.openLog(name), listener);
       output

@@ -82,6 +82,7 @@ public final class OriginReplay implements RunObserver {
   public static RunRecord addOrigins(RunRecord record, RunSpec spec) {
     if (!spec.program().recordsOrigins()
         || record.messages().isEmpty()
+        || record.endsInHang()
         || !record.origins().equals(Origins.NONE)) {
       return record;
     }

@@ -302,6 +302,6 @@ final class WorkBudget implements Network.Observer {
         format(
             "%s: the run was aborted at %s, after %s with %,d bytes among nodes and services",
             reason, Seconds.of(run.elapsedNanos()), count(messages, "message"), bytes);
-    run.failed(new RunRecord.Failure(false, sentence, "", Optional.of(runaway)));
+    run.failed(new RunRecord.Failure(false, sentence, "", Optional.of(runaway), Optional.empty()));
   }
 }

@@ -87,6 +87,9 @@ public final class CombinedResult {
     private final RunAttempt attempt;
     private Optional<CheckedRun> explained = Optional.empty();
 
+    /** How long the replays of the original run took. They count toward the time for shrinking. */
+    private long replayNanos;
+
     private Failure(RunAttempt attempt) {
       this.attempt = attempt;
     }
@@ -108,7 +111,15 @@ public final class CombinedResult {
      * finish the run. If a replay differs, the original run is returned.
      */
     public Optional<CheckedRun> run() {
-      explained = explained.or(() -> attempt.run().map(this::explain).map(this::locate));
+      if (explained.isEmpty()) {
+        long startNanos = limitClock().nanoTime();
+        explained =
+            attempt
+                .run()
+                .map(this::explain)
+                .map(run -> hasTimeLeft(startNanos) ? locate(run) : run);
+        replayNanos = limitClock().nanoTime() - startNanos;
+      }
       return explained;
     }
 
@@ -127,6 +138,11 @@ public final class CombinedResult {
           .filter(logged -> logged.count() > 1 || !logged.node().equals(ended))
           .filter(logged -> above.stream().noneMatch(line -> line.contains(logged.first())))
           .map(logged -> logged.line(isShrunk ? "the run before shrinking" : "this run"));
+    }
+
+    private boolean hasTimeLeft(long startNanos) {
+      return shrinkSeconds().isEmpty()
+          || limitClock().nanoTime() - startNanos <= 1e9 * shrinkSeconds().getAsInt();
     }
 
     private OptionalInt shrinkSeconds() {
@@ -153,7 +169,10 @@ public final class CombinedResult {
               || shrinkSeconds().isPresent()
                   && record.history().size() <= CheckedRun.MAX_SHORT_OPERATIONS;
       return record.messages().isEmpty()
-          || isCheap && policy.detail() == Detail.METRICS && !record.isRunaway();
+          || isCheap
+              && policy.detail() == Detail.METRICS
+              && !record.isRunaway()
+              && !record.endsInHang();
     }
 
     private CheckedRun explain(CheckedRun run) {
@@ -170,7 +189,8 @@ public final class CombinedResult {
 
     /**
      * Returns whether the policy allows shrinking, and a smaller run could explain the failure. The
-     * failure must be reproducible, and must follow the setup.
+     * failure must be reproducible, must follow the setup, and must not be a hang, for which each
+     * attempt would wait.
      */
     public boolean canShrink() {
       return shrinkSeconds().isPresent()
@@ -178,7 +198,7 @@ public final class CombinedResult {
               .run()
               .filter(run -> run.verdict().hasSymptom())
               .map(CheckedRun::record)
-              .filter(run -> run.isRepeatable() && run.haveClientsBegun())
+              .filter(run -> run.isRepeatable() && run.haveClientsBegun() && !run.endsInHang())
               .isPresent()
           && run().orElseThrow().record().isRepeatable();
     }
@@ -189,7 +209,8 @@ public final class CombinedResult {
         return Optional.empty();
       }
       CheckedRun failed = run().orElseThrow();
-      shrinkStartNanos = OptionalLong.of(shrinkStartNanos.orElse(limitClock().nanoTime()));
+      shrinkStartNanos =
+          OptionalLong.of(shrinkStartNanos.orElse(limitClock().nanoTime() - replayNanos));
       return Shrinker.shrink(
           spec().program(),
           failed,

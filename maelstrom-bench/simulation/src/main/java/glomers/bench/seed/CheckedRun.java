@@ -132,6 +132,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));
     if (repetition.isDue(verdict, messages)
+        && !record.endsInHang()
         && repeatUnlessCancelled(spec, record, messages).orElse(null)
             instanceof Difference difference) {
       record = record.with(difference.toViolation(spec.program()));

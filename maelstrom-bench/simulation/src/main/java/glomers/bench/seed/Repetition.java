@@ -10,10 +10,10 @@ import glomers.bench.verdict.Validity;
  * the verdict of an irreproducible run are of no use for debugging.
  *
  * <p>A sweep repeats the first of every 50 seeds, and every failing seed with up to a million
- * events. A check of a challenge does not repeat its passing runs. For a Go or traced program, only
- * the first 200 message events are repeated. A failure that differs is shown as it was recorded.
- * The iteration order of {@code Set.of} and {@code Map.of} is constant within one JVM, so a
- * repetition cannot expose it.
+ * events. A check of a challenge does not repeat its passing runs, and a hang is never repeated.
+ * For a Go or traced program, only the first 200 message events are repeated. A failure that
+ * differs is shown as it was recorded. The iteration order of {@code Set.of} and {@code Map.of} is
+ * constant within one JVM, so a repetition cannot expose it.
  */
 public enum Repetition {
   /** Never, because the program cannot be reloaded or the caller repeats the run anyway. */

@@ -9,12 +9,20 @@ import glomers.bench.checker.Subject;
 import glomers.bench.checker.kafka.KafkaChecker;
 import glomers.bench.checker.linear.LinKvChecker;
 import glomers.bench.checker.txn.TxnChecker;
+import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Scenes;
+import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.LastStep;
+import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TraceSelectorTest {
 
@@ -404,5 +412,43 @@ final class TraceSelectorTest {
             "  0.010 s  nemesis  n1 killed",
             "  0.020 s  nemesis  n1 restarted with empty memory",
             "  0.030 s  c1 → n1  generate → n1-0");
+  }
+
+  @Test
+  void a_message_that_a_crashed_node_had_not_read_is_marked() {
+    Consumer<SmallNode> inTimer =
+        node ->
+            node.on(
+                "init",
+                init -> {
+                  init.reply();
+                  node.after(0, () -> node.exit("no topology yet"));
+                });
+    Consumer<SmallNode> inHandler = node -> node.on("topology", _ -> node.exit("bad topology"));
+
+    // Only some seeds let the timer fire between the arrival of topology and its handler.
+    assertThat(IntStream.range(0, 20).mapToObj(seed -> screenOfSetup(inTimer, seed)))
+        .anyMatch(screen -> screen.contains("topology msg_id=1 not yet read when n0 failed"));
+    assertThat(screenOfSetup(inHandler, 1))
+        .contains("topology msg_id=1")
+        .doesNotContain("not yet read");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_message_that_a_crashed_node_got_together_with_a_timer_is_marked(boolean wasTimerDue) {
+    String report =
+        new Scenes()
+            .sent(1, 2, "c1", "n0", Fate.DELIVERED, "{\"type\":\"topology\",\"msg_id\":1}")
+            .exited("n0", new LastStep(false, 3_000_000, wasTimerDue))
+            .report();
+
+    assertThat(report.lines())
+        .anyMatch(line -> line.endsWith(wasTimerDue ? "may have run first" : "topology msg_id=1"));
+  }
+
+  private static String screenOfSetup(Consumer<SmallNode> node, int seed) {
+    return BuggyNodes.screen(
+        CheckedRun.recorded(BuggyNodes.test("broadcast", 1, "--rate 1", node).withSeed(seed)));
   }
 }

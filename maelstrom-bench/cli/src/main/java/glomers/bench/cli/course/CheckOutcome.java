@@ -109,6 +109,7 @@ record CheckOutcome(
     if (!result.validity().isFailure()
         || last.run()
             .filter(run -> run.record().haveClientsBegun() && !run.record().isRunaway())
+            .filter(run -> !run.record().endsInHang())
             .isEmpty()) {
       return Optional.empty();
     }
@@ -129,10 +130,10 @@ record CheckOutcome(
     String sentence =
         tally.failed() == 0
             ? format(
-                "the course's own test passed %s, so Maelstrom may show this bug only rarely",
+                "the course's own test passed %s, so Maelstrom may miss this bug",
                 tally.valid() == 1 ? "once" : tally.valid() + " times")
             : format(
-                "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only intermittently",
+                "%d of %d runs of the course's own test failed, so Maelstrom may miss this bug",
                 tally.failed(), tally.failed() + tally.valid());
     return Optional.of("  intermittent  " + sentence);
   }
