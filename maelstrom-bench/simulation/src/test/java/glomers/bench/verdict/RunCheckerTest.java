@@ -1,0 +1,234 @@
+package glomers.bench.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.recording.RunRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests each rule by which a run's record becomes its verdict. */
+final class RunCheckerTest {
+  private static final String IDS = "unique-ids";
+  private static final String ALL_RULES = "--rules all";
+  private static final String MAELSTROM_RULES = "--rules maelstrom";
+
+  private final RecordBuilder run = new RecordBuilder();
+
+  /** Adds requests for IDs. Each result is an ID, {@code timeout} or the name of an error. */
+  private void generate(String results) {
+    for (String result : results.split(" ")) {
+      int millis = 10 * run.events.history().size();
+      if (result.equals("timeout")) {
+        run.events.unanswered(millis, 0, "n0", "generate", "null");
+      } else if (result.matches("\\d+")) {
+        run.events.succeeded(millis, 0, "n0", "generate", "null", result);
+      } else {
+        run.events.refused(millis, 0, "n0", "generate", "null", result + ": no");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          VALID                | 1 2               | COMPLETE  | --rules all
+          INVALID duplicate-id | 1 1               | COMPLETE  | --rules maelstrom
+          INVALID duplicate-id | 1 1 timeout       | TRUNCATED | --rules maelstrom
+          INVALID never-ok     | abort             | COMPLETE  | --rules all
+          VALID                | abort             | TRUNCATED | --rules all
+          INVALID never-ok     | not-supported     | TRUNCATED | --rules all
+          INVALID never-ok     | malformed-request | TRUNCATED | --rules all
+          VALID                | abort             | COMPLETE  | --rules all --availability 0
+          INVALID never-ok     | abort             | COMPLETE  | --rules maelstrom --availability 0
+          VALID                | abort             | COMPLETE  | --recovery-deadline 5
+          INVALID unavailable  | 1 abort           | COMPLETE  | --availability 0.9
+          VALID                | 1 abort           | TRUNCATED | --availability 0.9
+          INVALID unavailable  | 1 abort           | TRUNCATED | --availability total
+          """)
+  void the_length_and_the_options_decide_which_requests_must_succeed(
+      String expected, String results, RunRecord.Length length, String options) {
+    generate(results);
+    run.length = length;
+
+    assertThat(run.verdict(IDS, options)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1 abort, true, INVALID no-recovery", "abort abort, false, INVALID never-ok"})
+  void a_probe_must_succeed_before_the_deadline(
+      String results, boolean hasEverSucceeded, String expected) {
+    generate(results);
+    run.unresolved = Optional.of(new RunRecord.Unresolved(1, hasEverSucceeded));
+
+    assertThat(run.verdict(IDS, "--recovery-deadline 5")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CRASHED              | 1 2     | true  |
+          INVALID              | 1 2     | false |
+          INVALID              | 1 2     | false | GROWTH
+          UNKNOWN              | 1 2     | false | STORM
+          UNKNOWN never-ok     | timeout | false | STORM
+          INVALID duplicate-id | 1 1     | false | STORM
+          """)
+  void an_abort_fails_a_run_unless_it_is_a_storm_without_a_wrong_reply(
+      String expected, String results, boolean isCrash, RunRecord.Runaway runaway) {
+    generate(results);
+    run.failure =
+        Optional.of(
+            new RunRecord.Failure(
+                isCrash, "aborted", "", Optional.ofNullable(runaway), Optional.empty()));
+
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo(expected);
+    assertThat(run.verdict(IDS, MAELSTROM_RULES)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UNKNOWN never-ok     | timeout | 0.85 | 5000
+          INVALID never-ok     | timeout | 0.84 | 5000
+          INVALID never-ok     | timeout | 0.85 | 4999
+          INVALID duplicate-id | 1 1     | 0.85 | 5000
+          VALID                | 1 2     | 0.85 | 5000
+          """)
+  void an_overloaded_machine_withholds_only_a_failure_that_slowness_explains(
+      String expected, String results, double busyPart, long setupMillis) {
+    generate(results);
+    run.busyPart = OptionalDouble.of(busyPart);
+    run.setupMillis = setupMillis;
+
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo(expected);
+    assertThat(run.verdict(IDS, MAELSTROM_RULES)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void an_overloaded_machine_never_excuses_an_exit(boolean haveClientsBegun) {
+    if (haveClientsBegun) {
+      generate("timeout");
+    }
+    run.busyPart = OptionalDouble.of(1);
+    run.setupMillis = 9_000;
+    run.failure = Optional.of(new RunRecord.Failure(true, "n0 exited", "n0"));
+
+    assertThat(run.verdict(IDS, ALL_RULES)).startsWith("CRASHED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"timeout, true", "abort, true", "1 timeout, false", "1 1 timeout, false"})
+  void slowness_may_explain_only_a_failure_without_a_wrong_reply(String results, boolean expected) {
+    generate(results);
+    RunRecord record = run.build(IDS, ALL_RULES);
+
+    assertThat(SmallMachine.mayExplain(record, RunChecker.check(record), RuleSet.ALL))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void an_exception_explains_a_timeout_only_without_faults() {
+    generate("1 timeout");
+    run.exceptions = Map.of("n0", "KeyError");
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("INVALID exception");
+    assertThat(run.verdict(IDS, "--exceptions warn")).isEqualTo("VALID");
+    assertThat(run.verdict(IDS, "--nemesis partition --nemesis-timing adaptive"))
+        .isEqualTo("VALID");
+
+    run.missed = Map.of(Fate.LOST, 1L);
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("VALID");
+  }
+
+  @Test
+  void pending_work_breaks_only_the_stricter_rules() {
+    generate("1");
+    run.waiting = Map.of("n0", "an acknowledgement");
+
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("INVALID still-waiting");
+    assertThat(run.verdict(IDS, MAELSTROM_RULES)).startsWith("VALID");
+  }
+
+  @Test
+  void every_observed_violation_counts_except_nondeterminism() {
+    generate("1");
+    RunRecord differing =
+        run.build(IDS, ALL_RULES)
+            .with(new RunRecord.Violation(RunRecord.Violation.NOT_REPEATABLE, "", List.of()));
+    RunRecord failed =
+        differing.with(new RunRecord.Violation(RunRecord.Violation.FAILED_RETRY, "", List.of(0)));
+
+    assertThat(RunChecker.check(differing).validity()).isEqualTo(Validity.VALID);
+    assertThat(RunChecker.check(failed).anomalyCounts()).containsOnlyKeys("failed-retry");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COMPLETE, INVALID lost", "TRUNCATED, INVALID lost", "WITHOUT_FINAL_PHASE, VALID"})
+  void nodes_must_converge_only_in_a_run_with_a_final_phase(
+      RunRecord.Length length, String expected) {
+    run.events
+        .succeeded(0, 0, "n0", "broadcast", "7", "7")
+        .succeeded(10, 1, "n1", "read", "null", "[]");
+    run.length = length;
+
+    assertThat(run.verdict("broadcast", ALL_RULES)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster, INVALID lost", "survivors, VALID"})
+  void the_durability_decides_whether_a_crash_may_lose_a_value(String durability, String expected) {
+    run.events
+        .succeeded(0, 0, "n0", "broadcast", "7", "7")
+        .fault(5, "kill", true, "", "n0")
+        .succeeded(10, 1, "n1", "read", "null", "[]");
+
+    assertThat(run.verdict("broadcast", "--nemesis kill --durability " + durability))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COMPLETE, 7, UNKNOWN", "TRUNCATED, 7, VALID", "TRUNCATED, 1.5, UNKNOWN"})
+  void only_a_truncated_run_that_can_be_checked_needs_no_read(
+      RunRecord.Length length, String delta, String expected) {
+    run.events.succeeded(0, 0, "n0", "add", delta, "null");
+    run.length = length;
+
+    assertThat(run.verdict("g-counter", ALL_RULES)).isEqualTo(expected);
+  }
+
+  @Test
+  void a_stricter_wrong_reply_before_a_storm_fails_only_the_stricter_rules() {
+    run.events.succeeded(0, 0, "n0", "read", "null", "[7]");
+    run.failure =
+        Optional.of(
+            new RunRecord.Failure(
+                false, "aborted", "", Optional.of(RunRecord.Runaway.STORM), Optional.empty()));
+
+    assertThat(run.verdict("broadcast", ALL_RULES)).isEqualTo("INVALID invented");
+    assertThat(run.verdict("broadcast", MAELSTROM_RULES)).startsWith("UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 3", "1, 3", "2, 6"})
+  void messages_are_counted_per_operation_that_maelstrom_would_invoke(int round, double expected) {
+    run.events.succeeded(0, 0, "n0", "add", "1", "1").succeeded(10, 0, "n0", "read", "null", "1");
+    run.inFinalRound(round);
+
+    assertThat(RunChecker.check(run.build("g-counter", ALL_RULES)).metrics().messagesPerOperation())
+        .hasValue(expected);
+  }
+}
