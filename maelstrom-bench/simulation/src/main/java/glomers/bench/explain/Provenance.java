@@ -54,6 +54,7 @@ final class Provenance {
   private final long endNanos;
   private final boolean isComputed;
   private final boolean isDuplicate;
+  private final boolean isAboutCommit;
 
   /** The distance of each source from the wrong reply, in the order of discovery. */
   private final Map<Message, Integer> steps = new LinkedHashMap<>();
@@ -85,6 +86,7 @@ final class Provenance {
     this.run = run;
     this.subjects = Subjects.of(anomaly);
     this.isDuplicate = anomaly.type().startsWith("duplicate");
+    this.isAboutCommit = anomaly.type().equals("lost-commit");
     this.endNanos = endNanos;
     this.isComputed = subjects.items().isEmpty();
   }
@@ -244,7 +246,13 @@ final class Provenance {
   }
 
   private void startAtReply(Operation operation) {
-    inputs(run.requestOf(operation), operation.node(), operation.completedNanos(), operation.isOk())
+    Optional<Message> commit = isAboutCommit ? run.commitOf(operation) : Optional.empty();
+    commit.ifPresent(one -> reach(one, 0));
+    inputs(
+            commit.or(() -> run.requestOf(operation)),
+            operation.node(),
+            operation.completedNanos(),
+            operation.isOk())
         .forEach(one -> reach(one, 0));
   }
 

@@ -307,9 +307,17 @@ final class RecordQueries {
 
   /** Returns the first request of an operation that reached a node. */
   Optional<Message> requestOf(Operation operation) {
+    return requestsOf(operation).findFirst();
+  }
+
+  /** Returns the request with which a poll committed its offsets, if it did. */
+  Optional<Message> commitOf(Operation poll) {
+    return requestsOf(poll).filter(one -> one.type().equals("commit_offsets")).findFirst();
+  }
+
+  private Stream<Message> requestsOf(Operation operation) {
     return sentBy("c" + operation.process()).stream()
-        .filter(one -> one.hasArrived() && isDuring(operation, one.sentNanos()))
-        .findFirst();
+        .filter(one -> one.hasArrived() && isDuring(operation, one.sentNanos()));
   }
 
   /** Returns the messages from other servers that a node received within a period, latest first. */

@@ -384,4 +384,33 @@ final class ProvenanceTest {
     assertThat(shrunkScreen(test("kafka", 1, "--key-count 1", alwaysUsesOffsetOne)))
         .contains("key=entry value=101", "message 101 was acknowledged at offset 1");
   }
+
+  @Test
+  void a_lost_commit_shows_where_it_was_stored_and_where_it_was_looked_up() {
+    Consumer<SmallNode> misspelling =
+        node -> {
+          BuggyNodes.log(List::of).accept(node);
+          node.on(
+              "commit_offsets",
+              commit ->
+                  node.ask(
+                      "lin-kv",
+                      _ -> commit.reply(),
+                      "write",
+                      "key",
+                      "done/",
+                      "value",
+                      commit.get("offsets")));
+          node.on(
+              "list_committed_offsets",
+              list ->
+                  node.ask("lin-kv", _ -> list.reply("offsets", Map.of()), "read", "key", "done-"));
+        };
+    String options = "--time-limit 30 --rate 4 --concurrency 4 --key-count 1 --generator strict";
+
+    assertThat(
+            BuggyNodes.screen(
+                CheckedRun.recorded(BuggyNodes.test("kafka", 1, options, misspelling))))
+        .containsSubsequence("lost-commit", "commit_offsets", "write key=done/", "read done-");
+  }
 }
