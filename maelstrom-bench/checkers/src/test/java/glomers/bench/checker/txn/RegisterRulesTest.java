@@ -4,6 +4,8 @@ import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.history.Deaths;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,10 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class RegisterRulesTest {
   private static String check(String model, Deaths excuses, String history) {
-    return findings(
-        TxnChecker.ofModels(List.of(model))
-            .excusing(excuses)
-            .check(TextHistory.parse(history.replace("; ", "\n"))));
+    TxnChecker checker = TxnChecker.ofModels(List.of(model)).excusing(excuses);
+    List<Operation> operations = TextHistory.parse(history.replace("; ", "\n"));
+    String found = findings(checker.check(operations));
+    assertThat(findings(checker.decidingOnDemand().check(operations)))
+        .as("the findings of a search's faster check")
+        .isEqualTo(found);
+    return found;
   }
 
   @ParameterizedTest
@@ -81,6 +86,29 @@ final class RegisterRulesTest {
   void a_crash_excuses_only_the_writes_of_its_own_node(String crashed, String expected) {
     assertThat(
             check("read-committed", new Deaths(Map.of(crashed, 8L)), "a: w x 1; final b: r x null"))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          valid            | [["w","x",1]]
+          malformed-reply* | [["w","x",2]]
+          malformed-reply* | [["w","y",1]]
+          malformed-reply* | [["r","x",1]]
+          malformed-reply* | [["append","x",1]]
+          malformed-reply* | [["w","x",1,1]]
+          malformed-reply* | [["w","x",1],["r","x",1]]
+          malformed-reply* | []
+          """)
+  void a_reply_repeats_the_steps_of_its_request(String expected, String reply) {
+    Operation write = TextHistory.parse("a: w x 1").getFirst();
+    List<Operation> history =
+        List.of(write.as("txn", write.input(), write.outcome(), Json.parse(reply)));
+
+    assertThat(findings(TxnChecker.ofModels(List.of("read-committed")).check(history)))
         .isEqualTo(expected);
   }
 }
