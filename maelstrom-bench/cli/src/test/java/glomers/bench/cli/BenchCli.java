@@ -26,8 +26,7 @@ record BenchCli(int status, String out, String err) {
   /** How often a run is repeated if a slow machine made it fail. */
   static final int MAX_RETRIES = 5;
 
-  private static final List<String> TIME_LIMITS =
-      List.of("--time", "--seed-time", "--shrink-seconds");
+  private static final List<String> TIME_LIMITS = List.of("--time", "--seed-time");
 
   /** Runs the bench in the JVM that {@link #inOwnJvm} starts. */
   public static void main(String[] arguments) {
