@@ -8,6 +8,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -110,5 +111,12 @@ final class RegisterRulesTest {
 
     assertThat(findings(TxnChecker.ofModels(List.of("read-committed")).check(history)))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void a_node_must_refuse_an_invalid_transaction() {
+    assertThat(check("read-committed", Deaths.NONE, "a: append x 1"))
+        .isEqualTo("malformed-transaction*");
+    assertThat(check("read-committed", Deaths.NONE, "a: append x 1 => aborted")).isEqualTo("valid");
   }
 }
