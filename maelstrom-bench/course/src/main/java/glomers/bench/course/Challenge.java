@@ -126,15 +126,15 @@ public record Challenge(
   private static final int UNEVEN_LATENCY_SEEDS = 4;
 
   /**
-   * Polls one key slowly, until a commit has had the time and the requests that it may need to
-   * reach every node. That exposes nodes which forget commits.
+   * Fills a few keys so slowly that a commit gets the time and the requests that it may need to
+   * reach every node. That exposes nodes which forget commits. The logs are no longer than the
+   * scenario's, because a node may return one message per poll.
    */
   private static final Settings OLD_COMMITS =
       Settings.NONE
-          .with(TIME_LIMIT, 40)
+          .with(TIME_LIMIT, 50)
           .with(RATE, 8)
-          .with(KEY_COUNT, 1)
-          .with(MAX_WRITES_PER_KEY, 1_000)
+          .with(KEY_COUNT, 4)
           .with(GENERATOR, TestOptions.Generator.STRICT);
 
   private static final int MACOS_CLOCK_TICK_NANOS = 1_000;

@@ -6,7 +6,6 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.engine.Clock;
-import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
@@ -17,12 +16,18 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
+import glomers.bench.runner.RunSummary;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests which runs check a challenge. */
@@ -174,13 +179,75 @@ final class ChallengeTest {
     assertThat(ids.withClock(usual, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isTrue();
   }
 
-  @Test
-  void a_quick_run_finds_two_nodes_that_forget_every_commit() {
-    ProgramSource forgetful = SmallNode.program(BuggyNodes.log(List::of));
-    List<Settings> runs = challenge("5b").quickRunsOfSimulation(Settings.NONE);
-    TestOptions options = runs.getLast().toOptions().withSeed(runs.size());
+  /** Returns a log that n0 keeps for all nodes, and that forgets every commit. */
+  private static ProgramSource centralLog(int messagesPerPoll) {
+    return SmallNode.program(node -> {
+      Map<String, List<List<Object>>> logs = new HashMap<>();
+      node.on(
+          "send",
+          send -> {
+            var log = logs.computeIfAbsent(send.get("key").asString(), _ -> new ArrayList<>());
+            log.add(List.of(log.size(), send.get("msg")));
+            send.reply("offset", log.size() - 1);
+          });
+      node.on(
+          "poll",
+          poll -> {
+            Map<String, Object> messages = new TreeMap<>();
+            poll.get("offsets")
+                .forEachEntry((key, first) ->
+                    messages.put(
+                        key,
+                        logs.getOrDefault(key, List.of()).stream()
+                            .skip(first.asInt())
+                            .limit(messagesPerPoll)
+                            .toList()));
+            poll.reply("msgs", messages);
+          });
+      node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
+      forwardToFirstNode(node, "send", "offset");
+      forwardToFirstNode(node, "poll", "msgs");
+    });
+  }
 
-    assertThat(Runs.summary(new RunSpec(options, forgetful, List.of())).findings())
-        .contains("lost-commit");
+  private static void forwardToFirstNode(SmallNode node, String type, String field) {
+    Consumer<SmallNode.Incoming> local = node.handler(type);
+    node.on(
+        type,
+        request -> {
+          if (node.name.equals("n0")) {
+            local.accept(request);
+          } else {
+            node.ask(
+                "n0", reply -> request.reply(field, reply.get(field)), request.body.deepCopy());
+          }
+        });
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+  void a_quick_run_finds_two_nodes_that_forget_every_commit(int seed) {
+    Settings run = challenge("5b").quickRunsOfSimulation(Settings.NONE).getLast();
+    var test = new RunSpec(run.toOptions().withSeed(seed), centralLog(100), List.of());
+
+    assertThat(Runs.summary(test).findings()).containsExactly("lost-commit");
+  }
+
+  @Tag("integration")
+  @Test
+  void a_log_that_returns_one_message_per_poll_passes_every_quick_run() {
+    assertThat(challenge("5b").quickRunsOfSimulation(Settings.parse("--rules maelstrom")))
+        .map(
+            run -> Runs.summary(new RunSpec(run.toOptions().withSeed(1), centralLog(1), List.of())))
+        .allMatch(RunSummary::isValid);
+  }
+
+  @Test
+  void no_quick_run_has_longer_logs_than_the_scenario() {
+    int limit = challenge("5b").hardest().toOptions().data().maxWritesPerKey();
+
+    assertThat(challenge("5b").quickRunsOfSimulation(Settings.NONE))
+        .allMatch(run -> run.toOptions().data().maxWritesPerKey() <= limit);
   }
 }
