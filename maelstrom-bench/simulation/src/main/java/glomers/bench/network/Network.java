@@ -304,7 +304,7 @@ public final class Network {
   }
 
   private void report(Packet packet, Fate fate) {
-    statistics.saw(packet, fate);
+    statistics.saw(packet, fate, loop.nowNanos());
     if (fate == Fate.GONE
         && setupClients.containsKey(packet.dest())
         && nodes.contains(packet.src())) {

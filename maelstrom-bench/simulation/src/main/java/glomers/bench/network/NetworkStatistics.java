@@ -1,9 +1,11 @@
 package glomers.bench.network;
 
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic.DropPeriod;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,7 @@ public final class NetworkStatistics {
   private Counts servers = Counts.NONE;
   private long duplicates;
   private long retries;
+  private Optional<DropPeriod> drops = Optional.empty();
   private boolean isCounting = true;
 
   /**
@@ -77,7 +80,11 @@ public final class NetworkStatistics {
     isCounting = false;
   }
 
-  void saw(Packet packet, Fate fate) {
+  void saw(Packet packet, Fate fate, long nowNanos) {
+    if (fate == Fate.LOST || fate == Fate.CUT) {
+      drops =
+          Optional.of(new DropPeriod(drops.map(DropPeriod::firstNanos).orElse(nowNanos), nowNanos));
+    }
     if (fate == Fate.DELIVERED && packet.copy() > 0) {
       if (packet.involvesClient()) {
         retries++;
@@ -118,6 +125,6 @@ public final class NetworkStatistics {
   /** Returns the totals so far. */
   public Traffic toTraffic() {
     return new Traffic(
-        clients, servers, new TreeMap<>(missed), duplicates, retries, new TreeMap<>(errors));
+        clients, servers, new TreeMap<>(missed), duplicates, retries, new TreeMap<>(errors), drops);
   }
 }

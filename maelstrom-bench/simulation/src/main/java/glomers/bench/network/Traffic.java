@@ -1,5 +1,6 @@
 package glomers.bench.network;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param duplicates how many duplicates of messages between nodes were delivered
  * @param retries how many duplicates of client requests were delivered
  * @param errors the first protocol error of each kind
+ * @param drops when messages were dropped; empty if none was, or an earlier release stored the run
  */
 public record Traffic(
     Counts clients,
@@ -22,7 +24,11 @@ public record Traffic(
     Map<Fate, Long> missed,
     long duplicates,
     long retries,
-    Map<ProtocolError.Kind, ProtocolError> errors) {
+    Map<ProtocolError.Kind, ProtocolError> errors,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DropPeriod> drops) {
+
+  /** When a partition or random loss first and last dropped a message, on the loop's clock. */
+  public record DropPeriod(long firstNanos, long lastNanos) {}
 
   /** Empty totals, used for an imported history because its traffic is unknown. */
   public static final Traffic NONE = new NetworkStatistics().toTraffic();

@@ -2,7 +2,6 @@ package glomers.bench.verdict;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.recording.RunRecord;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,11 +48,10 @@ final class Timeouts {
 
   /**
    * Returns whether a fault was in effect while a client waited. A partition counts only if the run
-   * dropped a message. The record need not have the times of lost messages, so a loss counts for
-   * the whole load.
+   * dropped a message.
    */
   private static boolean mayBeDueToFault(Operation request, RunRecord run) {
-    if (run.network().missedCount(Fate.LOST) > 0 && request.finalRound() == 0) {
+    if (overlapsDrops(request, run)) {
       return true;
     }
     Set<List<String>> inEffect = new HashSet<>();
@@ -72,5 +70,17 @@ final class Timeouts {
       }
     }
     return !inEffect.isEmpty();
+  }
+
+  /** Covers random loss and adaptive partitions, whose replays have no fault events. */
+  private static boolean overlapsDrops(Operation request, RunRecord run) {
+    long beganNanos = run.timing().beganNanos();
+    return run.network()
+        .drops()
+        .map(drops ->
+            drops.firstNanos() - beganNanos < request.completedNanos()
+                && drops.lastNanos() - beganNanos >= request.invokedNanos())
+        // Earlier releases did not record the times.
+        .orElse(run.network().hasDrops() && request.finalRound() == 0);
   }
 }

@@ -27,6 +27,16 @@ final class RecordBuilder {
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
   OptionalDouble busyPart = OptionalDouble.empty();
   long setupMillis;
+  private Optional<Traffic.DropPeriod> drops = Optional.empty();
+
+  /** Records the first and the last dropped message, on the clock of the history. */
+  void dropped(Fate fate, long firstMillis, long lastMillis) {
+    missed = Map.of(fate, 2L);
+    drops =
+        Optional.of(
+            new Traffic.DropPeriod(
+                (setupMillis + firstMillis) * MILLI, (setupMillis + lastMillis) * MILLI));
+  }
 
   /** Moves the latest operation to a round of the final phase. */
   void inFinalRound(int round) {
@@ -42,7 +52,7 @@ final class RecordBuilder {
         run.faults(),
         run.messages(),
         0,
-        new Traffic(counts, counts, missed, 0, 0, Map.of()),
+        new Traffic(counts, counts, missed, 0, 0, Map.of(), drops),
         new RunRecord.Timing(
             setupMillis * MILLI,
             setupMillis * MILLI + run.timing().elapsedNanos(),

@@ -2,12 +2,18 @@ package glomers.bench.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the replay of a shrunk plan in which n0 replies once, and then times out from 1 s to 6 s.
@@ -45,7 +51,9 @@ final class TimeoutsTest {
   void only_a_fault_during_a_request_excuses_its_timeout(
       String expected, String fault, int start, int end, long dropped) {
     run.events.fault(start, fault, true, "", "n0").fault(end, fault, false, "", "n0");
-    run.missed = Map.of(Fate.CUT, dropped);
+    if (dropped > 0) {
+      run.dropped(Fate.CUT, start, start);
+    }
 
     assertThat(verdict()).isEqualTo(expected);
   }
@@ -61,7 +69,7 @@ final class TimeoutsTest {
   }
 
   @Test
-  void a_lost_message_excuses_no_timeout_in_the_final_phase() {
+  void a_loss_at_an_unknown_time_excuses_no_timeout_in_the_final_phase() {
     run.missed = Map.of(Fate.LOST, 1L);
     assertThat(verdict()).isEqualTo("VALID");
 
@@ -90,5 +98,58 @@ final class TimeoutsTest {
     run.length = RunRecord.Length.COMPLETE;
 
     assertThat(verdict()).isEqualTo("VALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # The first and the last drop, in milliseconds
+          UNKNOWN | LOST | 2    | 999
+          VALID   | LOST | 2    | 1000
+          VALID   | LOST | 5999 | 7000
+          UNKNOWN | LOST | 6000 | 7000
+          UNKNOWN | CUT  | 2    | 999
+          VALID   | CUT  | 1001 | 1001
+          """)
+  void drops_without_a_fault_event_excuse_only_a_request_of_their_period(
+      String expected, Fate fate, int first, int last) {
+    run.setupMillis = 300;
+    run.dropped(fate, first, last);
+
+    assertThat(verdict()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--loss 0.5", "--nemesis partition --nemesis-interval 0.1"})
+  void a_run_records_its_first_and_last_drop(String faults) {
+    RunSpec test =
+        BuggyNodes.test(
+            "unique-ids",
+            3,
+            faults,
+            node -> node.every(50, () -> node.others.forEach(peer -> node.send(peer, "ping"))));
+    List<Long> times = new ArrayList<>();
+
+    RunRecord record =
+        test.run((_, fate, nanos) -> {
+          if (fate == Fate.LOST || fate == Fate.CUT) {
+            times.add(nanos);
+          }
+        });
+
+    assertThat(record.network().drops())
+        .contains(new Traffic.DropPeriod(times.getFirst(), times.getLast()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, VALID", "1, UNKNOWN"})
+  void a_fault_excuses_a_type_without_any_reply_only_during_the_load(
+      int finalRound, String expected) {
+    run.events.fault(10, "pause", true, "", "n0").unanswered(1_000, 1, "n0", "read", "null");
+    run.inFinalRound(finalRound);
+
+    assertThat(verdict()).isEqualTo(expected);
   }
 }

@@ -169,7 +169,8 @@ final class StoredRecords {
         missed,
         copies.size() - retries,
         retries,
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   private static Counts counts(JsonNode group) {
