@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -75,21 +76,24 @@ record Candidate(
     Set<Topic> shared =
         label.isPresent()
             ? Set.of()
-            : topicsIn(lowerCaseText(program.librarySources()), Topic::isHandledBy);
+            : topicsIn(lowerCaseCode(program.librarySources()), Topic::isHandledBy);
     return new Candidate(program, label, shared, received, isNode, isRetired);
   }
 
   /**
    * Adds the topics that have a file of their own among the program's imports. That is evidence
    * only if no other program shares those files. A file with several topics may merely define
-   * messages.
+   * messages. So may any file, if the program is named after a challenge and never refers to that
+   * file.
    */
   Candidate withImportedTopics() {
     Set<Topic> topics = EnumSet.noneOf(Topic.class);
     topics.addAll(handled);
+    String own = lowerCaseCode(program.sources());
     program.importedSources().stream()
-        .map(file -> Comments.removedFrom(file).toLowerCase(Locale.ROOT))
-        .map(code -> topicsIn(code, Topic::isHandledBy))
+        .filter(file ->
+            label.isEmpty() || own.contains(Imports.moduleName(file).toLowerCase(Locale.ROOT)))
+        .map(file -> topicsIn(lowerCaseCode(List.of(file)), Topic::isHandledBy))
         .filter(ofFile -> ofFile.size() == 1)
         .forEach(topics::addAll);
     return new Candidate(program, label, topics, received, speaksProtocol, isRetired);
@@ -100,6 +104,13 @@ record Candidate(
     String source = lowerCaseText(program.importedSources());
     return topicsIn(source, Topic::isHandledBy).contains(Topic.of(challenge))
         || topicsIn(source, Topic::isReceivedBy).contains(Topic.of(challenge));
+  }
+
+  private static String lowerCaseCode(List<Path> files) {
+    return files.stream()
+        .map(Comments::removedFrom)
+        .collect(Collectors.joining("\n"))
+        .toLowerCase(Locale.ROOT);
   }
 
   private static String lowerCaseText(List<Path> files) {

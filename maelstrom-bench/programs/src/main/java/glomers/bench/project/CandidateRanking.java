@@ -132,7 +132,7 @@ record CandidateRanking(
           line.startScript(candidate.program(), root)
               .map(it -> " through " + root.relativize(it))
               .orElse("");
-      if (lines.stream().noneMatch(each -> each.arguments().isEmpty())) {
+      if (lines.stream().noneMatch(each -> each.literalArguments().isEmpty())) {
         reason += ", which adds -- " + ShellWords.join(line.arguments());
       }
     }

@@ -149,6 +149,16 @@ record CargoProgram(
     return modulesIn(directory.resolve("src"));
   }
 
+  /** Follows the module declarations of the target and of its package's library. */
+  @Override
+  public List<Path> importedSources() {
+    List<Path> library = librarySources();
+    List<Path> roots = List.of(main, directory.resolve("src/lib.rs"));
+    return Imports.reached(roots, file -> Imports.ofRust(file, library)).stream()
+        .filter(library::contains)
+        .toList();
+  }
+
   private static List<Path> modulesIn(Path directory) {
     return SourceTree.files(directory).stream()
         .filter(file -> file.toString().endsWith(".rs"))

@@ -3,7 +3,10 @@ package glomers.bench.project;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Removes all comments from the source code of the languages whose imports the bench follows. */
+/**
+ * Removes all comments from the source code of the languages whose imports the bench follows.
+ * {@link SourceTree#code} suits any language, but removes only whole lines.
+ */
 final class Comments {
   private static final String QUOTED = "\"(?:[^\"\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.)*+'";
 

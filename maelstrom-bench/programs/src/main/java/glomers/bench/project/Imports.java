@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows the imports of a script to the other files of its repository. */
+/** Follows the imports of a source file to the other files of its repository. */
 final class Imports {
 
   private static final Pattern QUOTED =
@@ -20,6 +20,8 @@ final class Imports {
   private static final Pattern PYTHON =
       Pattern.compile("(?m)^\\s*(?:from\\s+\\.*([\\w.]*)\\s+)?import\\s+\\(?([\\w., *]*)");
 
+  private static final Pattern RUST =
+      Pattern.compile("\\bmod\\s+(?:r#)?(\\w+)\\s*;|[\"/]([\\w-]+)(?:/mod)?\\.rs\"");
   private static final Pattern PYTHON_INTERPRETER = Pattern.compile("\\b(python|pypy|uv run)");
 
   private static final List<String> SUFFIXES =
@@ -50,6 +52,22 @@ final class Imports {
       references.apply(reached.get(i)).stream().filter(seen::add).forEachOrdered(reached::add);
     }
     return reached;
+  }
+
+  /** Returns the files that a Rust file declares as modules, or includes by their paths. */
+  static List<Path> ofRust(Path source, List<Path> files) {
+    List<String> names =
+        RUST.matcher(Comments.removedFrom(source))
+            .results()
+            .map(match -> match.group(1) == null ? match.group(2) : match.group(1))
+            .toList();
+    return files.stream().filter(file -> names.contains(moduleName(file))).toList();
+  }
+
+  /** Returns the name by which other code refers to a file. */
+  static String moduleName(Path file) {
+    String stem = SourceTree.stem(file);
+    return stem.matches("mod|index|__init__") ? SourceTree.stem(file.getParent()) : stem;
   }
 
   private static Stream<Path> quoted(Path script) {

@@ -128,4 +128,15 @@ final class CandidateRankingTest {
     assertThat(repository.find("3a")).isEmpty();
     assertThat(repository.open("").choose("3a").reason()).isEqualTo("the only program here");
   }
+
+  @Test
+  void arguments_are_not_shown_if_a_variable_may_hold_more() {
+    repository.goMain("node/main.go", BROADCAST);
+    repository.write(
+        "README.md", "maelstrom test -w broadcast --bin node --node-count 1 gossip $more");
+
+    assertThat(repository.open("").choose("3a").reason())
+        .contains("README.md")
+        .doesNotContain("which adds");
+  }
 }

@@ -537,4 +537,41 @@ final class ProjectTest {
     repository.write("other.py", "#!/usr/bin/env python3\ntype = 'poll_ok'");
     assertThat(repository.find("2")).isEmpty();
   }
+
+  @Test
+  void a_comment_in_a_library_does_not_count_if_the_program_names_no_reply() {
+    repository.write("main.py", "#!/usr/bin/env python3\nimport handlers");
+    repository.write("handlers.py", "REPLY = 'echo_ok'  # unlike generate_ok");
+
+    assertThat(repository.find("1")).containsExactly("./main.py");
+    assertThat(repository.find("2")).isEmpty();
+  }
+
+  @Test
+  void a_program_that_is_named_after_a_challenge_solves_another_only_in_a_module_that_it_names() {
+    repository.write("echo.py", "#!/usr/bin/env python3\nimport library, unique\ntype = 'echo_ok'");
+    repository.write("library.py", "import kafka");
+    repository.write("kafka.py", "REPLY = 'poll_ok'");
+    repository.write("unique.py", "REPLY = 'generate_ok'");
+
+    assertThat(repository.find("2")).containsExactly("./echo.py");
+    assertThat(repository.find("5a")).isEmpty();
+  }
+
+  @Test
+  void a_rust_program_imports_only_the_modules_that_are_declared() {
+    repository.write("src/bin/node.rs", "#[path = \"../other.rs\"] mod renamed;");
+    repository.write("src/lib.rs", "pub mod handlers; // mod draft;");
+    repository.write("src/handlers/mod.rs", "mod ids;");
+    List.of("handlers/ids", "other", "draft")
+        .forEach(name -> repository.write("src/" + name + ".rs", ""));
+    Path root = repository.root();
+    var program =
+        new CargoProgram(
+            root, "node:1", "bin", "node", root.resolve("src/bin/node.rs"), List.of(), false);
+
+    assertThat(program.importedSources())
+        .map(Imports::moduleName)
+        .containsExactlyInAnyOrder("lib", "handlers", "ids", "other");
+  }
 }
