@@ -153,17 +153,15 @@ final class SameProgramTest {
     MAVEN("mvn", "java") {
       @Override
       void write(Repository repository) {
-        String modules = "<modules><module>node</module><module>library</module></modules>";
-        String dependency =
-            "<groupId>example</groupId><artifactId>library</artifactId><version>1</version><scope>provided</scope>";
+        String modules =
+            "<modules><module>node</module><module>library</module><module>brackets</module></modules>";
+        String dependencies = dependency("library", "compile") + dependency("brackets", "provided");
         repository.write("pom.xml", pom("all", "<packaging>pom</packaging>" + modules));
         repository.write(".mvn/jvm.config", QUICK_JVM);
         repository.write("library/pom.xml", pom("library", ""));
+        repository.write("brackets/pom.xml", pom("brackets", ""));
         repository.write(
-            "node/pom.xml",
-            pom(
-                "node",
-                "<dependencies><dependency>" + dependency + "</dependency></dependencies>"));
+            "node/pom.xml", pom("node", "<dependencies>" + dependencies + "</dependencies>"));
         // A primitive type in a pattern is a preview feature, which only the library uses.
         writeModules(repository, "(Object) 1 instanceof int _ ? \"library\" : \"\"");
       }
@@ -173,14 +171,15 @@ final class SameProgramTest {
       void write(Repository repository) {
         repository.write(
             "gradle.properties", "org.gradle.daemon=false\norg.gradle.jvmargs=" + QUICK_JVM);
-        repository.write("settings.gradle", "include 'node', 'library'");
+        repository.write("settings.gradle", "include 'node', 'library', 'brackets'");
         repository.write("library/build.gradle", "plugins { id 'java' }");
+        repository.write("brackets/build.gradle", "plugins { id 'java' }");
         repository.write(
             "node/build.gradle",
             """
             plugins { id 'application' }
             application { applicationDefaultJvmArgs = ['-Dword=library', '-XX:+UseParallelGC'] }
-            dependencies { implementation project(':library') }
+            dependencies { implementation project(':library'); compileOnly project(':brackets') }
             """);
         writeModules(repository, "System.getProperty(\"word\")");
       }
@@ -269,8 +268,21 @@ final class SameProgramTest {
       return String.format(Locale.ROOT, POM, artifact, Runtime.version().feature(), content);
     }
 
+    private static String dependency(String artifact, String scope) {
+      return String.format(
+          Locale.ROOT,
+          "<dependency><groupId>example</groupId><artifactId>%s</artifactId><version>1</version><scope>%s</scope></dependency>",
+          artifact,
+          scope);
+    }
+
     private static void writeModules(Repository repository, String word) {
-      repository.write("node/src/main/java/example/Echo.java", JAVA_NODE);
+      repository.write(
+          "node/src/main/java/example/Echo.java",
+          JAVA_NODE.replace("\"]\"", "brackets.Brackets.closing()"));
+      repository.write(
+          "brackets/src/main/java/brackets/Brackets.java",
+          "package brackets; public class Brackets { public static char closing() { return ']'; } }");
       repository.write(
           "library/src/main/java/library/Library.java", JAVA_LIBRARY.replace("\"library\"", word));
     }

@@ -1,16 +1,18 @@
 package glomers.bench.project;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 /**
  * Compiles a module with Maven or Gradle, and asks that tool for the module's class path.
@@ -74,8 +76,8 @@ enum JvmBuildTool {
       List<String> lines = SourceTree.text(report).lines().toList();
       return Result.of(
           Path.of(lines.getFirst()),
-          lines.get(1),
-          lines.subList(2, lines.size()),
+          joined(List.of(lines.get(1)), List.of(lines.get(2).split(File.pathSeparator))),
+          lines.subList(3, lines.size()),
           root,
           configuration);
     }
@@ -88,7 +90,7 @@ enum JvmBuildTool {
   private static final String LIST_FILE = "target/maelstrom-bench.dependencies";
   private static final Pattern LISTED_DEPENDENCY =
       Pattern.compile(
-          "(?m)^ +\\S+?:(?<scope>compile|runtime|provided|system):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
+          "(?m)^ +(?<coordinates>\\S+?):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
 
   private static final String ENABLE_PREVIEW = "--enable-preview";
 
@@ -144,18 +146,38 @@ enum JvmBuildTool {
     return Optional.of(GRADLE).filter(_ -> isGradle && !module.endsWith("buildSrc"));
   }
 
-  /**
-   * Returns the class path for Maven's list of dependencies. Nothing else supplies a node with the
-   * scopes {@code provided} and {@code system}, so they are included. They come last, where they
-   * cannot hide another library's classes.
-   */
+  /** Returns the class path for Maven's list of dependencies. A POM may hide their scopes. */
   static String classPathOf(String list) {
-    return LISTED_DEPENDENCY
-        .matcher(list)
-        .results()
-        .sorted(Comparator.comparing(it -> it.group("scope").matches("provided|system")))
-        .map(it -> it.group("file"))
+    List<String> runtime = new ArrayList<>();
+    List<String> compileOnly = new ArrayList<>();
+    for (MatchResult dependency : LISTED_DEPENDENCY.matcher(list).results().toList()) {
+      String coordinates = dependency.group("coordinates");
+      if (coordinates.endsWith(":provided") || coordinates.endsWith(":system")) {
+        compileOnly.add(dependency.group("file"));
+      } else if (!coordinates.endsWith(":test")) {
+        runtime.add(dependency.group("file"));
+      }
+    }
+    return joined(runtime, compileOnly);
+  }
+
+  /**
+   * Appends the compile-only dependencies, because nothing else supplies them to a node. A logging
+   * backend is left out, because its mere presence can make the node log to STDOUT.
+   */
+  private static String joined(List<String> runtime, List<String> compileOnly) {
+    return Stream.concat(
+            runtime.stream(), compileOnly.stream().filter(file -> !isLoggingBackend(file)))
         .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static boolean isLoggingBackend(String file) {
+    try (var jar = new ZipFile(file)) {
+      return jar.getEntry("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") != null
+          || jar.getEntry("org/slf4j/impl/StaticLoggerBinder.class") != null;
+    } catch (IOException _) {
+      return false; // a directory of classes
+    }
   }
 
   /** Returns a module's POM, followed by the POMs that list it as a module, directly or not. */
