@@ -142,7 +142,7 @@ final class RecoveryPhase {
   }
 
   private Optional<Verdict> checkConvergence() {
-    if (run.workload.anomaliesOfLag().isEmpty()) {
+    if (run.workload.lagAnomalies().isEmpty()) {
       return Optional.empty();
     }
     Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
@@ -173,7 +173,7 @@ final class RecoveryPhase {
 
   private Obstacle obstacle(Verdict verdict) {
     Set<String> types = verdict.anomalyCounts().keySet();
-    Set<String> lagging = run.workload.anomaliesOfLag();
+    Set<String> lagging = run.workload.lagAnomalies();
     boolean countsAll = run.options.demands().rules() == RuleSet.ALL;
     boolean hasFailedForGood =
         verdict.anomalies().stream()

@@ -139,7 +139,7 @@ final class AdditionWorkload implements Workload {
   }
 
   @Override
-  public Set<String> anomaliesOfLag() {
+  public Set<String> lagAnomalies() {
     return dialect == COUNTER
         ? Set.of("wrong-sum", "nodes-disagree")
         : Set.of("lost", "incomplete-node");

@@ -278,7 +278,7 @@ final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Set<String> anomaliesOfLag() {
+  public Set<String> lagAnomalies() {
     return Set.of("lost-write");
   }
 

@@ -145,7 +145,7 @@ final class TxnWorkload implements Workload {
   }
 
   @Override
-  public Set<String> anomaliesOfLag() {
+  public Set<String> lagAnomalies() {
     return Set.of("divergence", "lost-write");
   }
 

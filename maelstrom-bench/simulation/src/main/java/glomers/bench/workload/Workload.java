@@ -111,9 +111,9 @@ public interface Workload {
   /**
    * Returns the types of anomaly that the checker reports for replicas which only lag. Under a
    * recovery deadline, clients repeat the final phase while it shows only these. If the set is
-   * empty, the final phase is never repeated for that reason.
+   * empty, the final phase is never repeated, even if a read gets no reply.
    */
-  default Set<String> anomaliesOfLag() {
+  default Set<String> lagAnomalies() {
     return Set.of();
   }
 
