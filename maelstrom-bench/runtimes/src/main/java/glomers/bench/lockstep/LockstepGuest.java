@@ -163,7 +163,12 @@ final class LockstepGuest extends StreamGuest {
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
-        return death(kind + new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        String trace = kind + new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        if (!trace.startsWith("Fatal")) {
+          refuseIfThreadsWait(trace);
+          throw hang(place(trace));
+        }
+        return "crashed" + place(trace) + ": " + trace.lines().findFirst().get();
       }
       int length = in.readInt();
       isActive |= kind != 'i' && kind != 'w' && kind != 'a';
@@ -263,14 +268,8 @@ final class LockstepGuest extends StreamGuest {
     return world.nanoTimeAfter(nanos);
   }
 
-  /**
-   * Describes a crash, or throws the error for a hang, from the stack trace that the interpreter
-   * printed.
-   */
-  private String death(String trace) {
-    if (trace.startsWith("Fatal")) {
-      return "crashed" + place(trace) + ": " + trace.lines().findFirst().get();
-    }
+  /** Refuses a hung program whose other threads might have ended the loop. */
+  private void refuseIfThreadsWait(String trace) {
     if (WAITING_THREAD.matcher(trace).find()) {
       throw new Unsupported(
           PlainText.format(
@@ -279,7 +278,6 @@ final class LockstepGuest extends StreamGuest {
           "The bench cannot interrupt it repeatably."
               + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
     }
-    throw hang(place(trace));
   }
 
   /** Returns the innermost source line in the program's own code, or else in any code. */

@@ -123,6 +123,9 @@ final class WasmGuest extends StreamGuest {
           "The program cannot be simulated as WebAssembly, which has no threads, sockets or child processes",
           "To run it as processes, build it as usual, and leave out --simulate and --deep.");
     }
+    if (end instanceof WasmInterruptedException) {
+      throw hang(place(end));
+    }
     return end == null ? "" : sentence(end);
   }
 
@@ -134,7 +137,6 @@ final class WasmGuest extends StreamGuest {
   private String sentence(Throwable end) {
     return switch (end) {
       case WasiExitException exit -> "exited with status " + exit.exitCode();
-      case WasmInterruptedException _ -> throw hang(place(end));
       case StackOverflowError _ -> "overflowed its stack" + place(end);
       case WasmEngineException trap when trap.getCause() instanceof StackOverflowError cause ->
           sentence(cause);
