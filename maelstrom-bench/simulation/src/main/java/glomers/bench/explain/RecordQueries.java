@@ -252,7 +252,16 @@ final class RecordQueries {
                 receivedUntil(message.dest(), step.lastInputNanos() - result.timing().beganNanos())
                     .stream()
                     .limit(1))
-            .anyMatch(last -> last.traced().equals(message));
+            .anyMatch(last -> last.traced().equals(message) && !hasReachedCrash(last));
+  }
+
+  /** Returns whether a message's recorded handler reached the line of its node's exception. */
+  boolean hasReachedCrash(Message received) {
+    Origin.Frame crash = result.origins().crashes().get(received.dest());
+    return crash != null
+        && handlerOf(received)
+            .filter(line -> line.withoutFunction().equals(crash.withoutFunction()))
+            .isPresent();
   }
 
   Handlers handlers() {

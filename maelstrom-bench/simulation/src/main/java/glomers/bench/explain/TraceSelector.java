@@ -12,7 +12,6 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.log.LogLine;
-import glomers.bench.node.origin.Origin.Frame;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Evidence;
@@ -309,13 +308,8 @@ public final class TraceSelector {
     if (nanos >= run.endNanos() && !run.hasExited(node)) {
       return; // a future had caught the exception, and the bench logged it after the run
     }
-    Optional<Frame> line =
-        Optional.ofNullable(run.record().origins().crashes().get(node)).map(Frame::withoutFunction);
     List<Message> received = run.receivedUntil(node, nanos);
-    Stream<Message> recorded =
-        received.stream()
-            .filter(one ->
-                line.isPresent() && run.handlerOf(one).map(Frame::withoutFunction).equals(line));
+    Stream<Message> recorded = received.stream().filter(run::hasReachedCrash);
     Stream<Message> recent =
         received.stream()
             .filter(one -> !run.isUnread(one.traced()))

@@ -277,7 +277,9 @@ public final class ServerNode implements Receiver {
     boolean isHang = e instanceof Guest.Breakdown end && end.isHang();
     // Other guests run their timers in steps of their own.
     boolean wasTimerDue =
-        latest instanceof StreamGuest && timerBeforeReceiveNanos <= lastReceiveNanos;
+        latest instanceof StreamGuest
+            && lastReceiveNanos == loop.nowNanos()
+            && timerBeforeReceiveNanos <= lastReceiveNanos;
     lastStep = Optional.of(new LastStep(isHang, lastReceiveNanos, wasTimerDue));
     output.crashed(sentence);
   }

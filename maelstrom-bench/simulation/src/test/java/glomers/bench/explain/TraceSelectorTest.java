@@ -15,6 +15,11 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LastStep;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.node.StreamGuest;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TraceSelectorTest {
@@ -450,5 +456,42 @@ final class TraceSelectorTest {
   private static String screenOfSetup(Consumer<SmallNode> node, int seed) {
     return BuggyNodes.screen(
         CheckedRun.recorded(BuggyNodes.test("broadcast", 1, "--rate 1", node).withSeed(seed)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, true", "true, 1000000, false", "false, 0, false"})
+  void a_timer_is_suspected_only_if_it_was_due_in_the_step_that_read_the_message_and_crashed(
+      boolean hasTimer, long delayNanos, boolean isSuspected) {
+    ProgramSource program = _ -> world -> new CrashingGuest(world, hasTimer, delayNanos);
+    var test = new RunSpec(TestOptions.defaults("echo", 1).withSeed(1), program, List.of());
+
+    assertThat(test.run(RunObserver.NONE).failure().orElseThrow().lastStep())
+        .map(LastStep::wasTimerDue)
+        .contains(isSuspected);
+  }
+
+  /** Exits some time after its first message. Its timer, if it has one, is always due. */
+  private static final class CrashingGuest extends StreamGuest {
+    private final boolean hasTimer;
+    private final long delayNanos;
+    private long exitNanos = Long.MAX_VALUE;
+
+    CrashingGuest(World world, boolean hasTimer, long delayNanos) {
+      super(world);
+      this.hasTimer = hasTimer;
+      this.delayNanos = delayNanos;
+    }
+
+    @Override
+    protected void addInput(byte[] line) {
+      exitNanos = world.nanoTime() + delayNanos;
+    }
+
+    @Override
+    protected String goOn() {
+      wantsInput = true;
+      wakeUpNanos = hasTimer ? world.nanoTime() + 1 : Long.MAX_VALUE;
+      return world.nanoTime() >= exitNanos ? "exited" : "";
+    }
   }
 }
