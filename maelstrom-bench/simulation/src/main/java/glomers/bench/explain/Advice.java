@@ -64,11 +64,8 @@ public record Advice(String sentence, Section section) {
   /**
    * Returns the most specific advice: on a node's crash, on an explanation, or else on duplicate
    * IDs.
-   *
-   * @param original the run before shrinking, for which the advice must hold too
    */
-  static Optional<Advice> of(
-      FailureQueries failed, List<Explanation> explanations, RunRecord original) {
+  static Optional<Advice> of(FailureQueries failed, List<Explanation> explanations) {
     RunRecord record = failed.recorded().record();
     WorkloadKind workload = WorkloadKind.of(record.options());
     return ofGoCrash(failed.recorded())
@@ -76,7 +73,7 @@ public record Advice(String sentence, Section section) {
             explanations.stream()
                 .filter(Advice::isShown)
                 .sorted(Comparator.comparing(one -> one.topic() == Topic.DELAY))
-                .filter(one -> fitsItsAdvice(one, failed.recorded(), original))
+                .filter(one -> fitsItsAdvice(one, failed.recorded(), failed.original()))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
         .or(() ->
@@ -109,12 +106,11 @@ public record Advice(String sentence, Section section) {
       case NO_REPLY ->
           explanation.blocked().isEmpty()
               && run.record().finalState().exceptions().isEmpty()
+              && original.finalState().exceptions().isEmpty()
               && run.record().options().nodes().stream().noneMatch(run::hasExited)
               && messages.stream().anyMatch(one -> one.isRequest() && one.reply().isEmpty());
       // The replay of a shrunk plan is too short to show that a program never sends anything.
-      case NO_REPLICATION ->
-          original.timing().length() == RunRecord.Length.COMPLETE
-              && original.network().servers().sendCount() == 0;
+      case NO_REPLICATION -> original.timing().length() == RunRecord.Length.COMPLETE;
       case LOSS -> messages.stream().noneMatch(run::isSenderRetrying);
       default -> true;
     };
@@ -166,7 +162,7 @@ public record Advice(String sentence, Section section) {
               Section.FLOODING);
       case FAILED_REQUEST ->
           advice(
-              "A request with a definite error has had no effect. After a timeout, or error 0 or 13, it may or may not take effect.",
+              "A request with a definite error has had no effect. After a timeout or an indefinite error, such as 0 or 13, it may or may not take effect.",
               Section.ERRORS);
       case GROWTH ->
           advice(

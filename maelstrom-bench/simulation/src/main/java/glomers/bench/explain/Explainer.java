@@ -51,9 +51,8 @@ public final class Explainer {
           .map(text -> located.with(new Diagnostic(Diagnostic.Kind.HINT, text.orElseThrow())))
           .orElse(located);
     }
-    FailureQueries failed = new FailureQueries(run, verdict.anomalies());
-    return explained(
-        verdict, failed, original, Optional.empty(), Facts.untested(failed), List.of());
+    FailureQueries failed = new FailureQueries(run, verdict.anomalies(), original);
+    return explained(verdict, failed, Optional.empty(), Facts.untested(failed), List.of());
   }
 
   /**
@@ -71,13 +70,14 @@ public final class Explainer {
       RunRecord original,
       Function<Plan, Validity> experiment,
       boolean isMinimal) {
-    FailureQueries failed = new FailureQueries(new RecordQueries(record), verdict.anomalies());
+    FailureQueries failed =
+        new FailureQueries(new RecordQueries(record), verdict.anomalies(), original);
     List<Disturbance> all = Disturbance.in(failed.recorded());
     Optional<Explanation> cause = new Causes(failed, all, experiment).find();
     // With processes there is time for only some experiments, so they rule out no suspect.
     boolean isUntested = cause.isEmpty() && record.plan().orElseThrow().clock() == Clock.REAL;
     Optional<Explanation> fact = isUntested ? Facts.untested(failed) : Facts.find(failed);
-    return explained(verdict, failed, original, cause, fact, isMinimal ? all : List.of());
+    return explained(verdict, failed, cause, fact, isMinimal ? all : List.of());
   }
 
   /** Returns the first anomaly that replies had proved before a run was aborted. */
@@ -99,7 +99,6 @@ public final class Explainer {
   private static RunVerdict explained(
       RunVerdict verdict,
       FailureQueries failed,
-      RunRecord original,
       Optional<Explanation> cause,
       Optional<Explanation> found,
       List<Disturbance> needed) {
@@ -133,7 +132,7 @@ public final class Explainer {
             sections);
     RunVerdict explained =
         failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);
-    return Advice.of(failed, explanations, original)
+    return Advice.of(failed, explanations)
         .map(advice -> explained.with(new Diagnostic(Diagnostic.Kind.ADVICE, advice.toString())))
         .orElse(explained);
   }

@@ -170,9 +170,15 @@ final class Facts {
                 .noneMatch(one -> LOCAL_FUNCTIONS.contains(one.function()))
             && spansNodes()
             && !run.hasForgedSenders();
-    String sentence = "The nodes sent no messages to each other or to a service.";
-    return Optional.of(new Explanation(Topic.NO_REPLICATION, sentence, List.of()))
-        .filter(_ -> isSilent);
+    long sent = failed.original().network().servers().sendCount();
+    String sentence =
+        sent == 0
+            ? "The nodes sent no messages to each other or to a service."
+            : format(
+                "This shrunk run has no messages among nodes and services; the original had %,d.",
+                sent);
+    Topic topic = sent == 0 ? Topic.NO_REPLICATION : Topic.OTHER;
+    return Optional.of(new Explanation(topic, sentence, List.of())).filter(_ -> isSilent);
   }
 
   /** Returns whether the anomaly's operations, or the updates before a final read, span nodes. */

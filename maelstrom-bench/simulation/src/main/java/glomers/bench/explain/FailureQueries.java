@@ -12,12 +12,17 @@ import java.util.Set;
  * Queries over what the checkers found in a failed run.
  *
  * @param anomalies the anomalies, starting with the one that decides the verdict
+ * @param original the run before shrinking, or else the recorded run
  */
-record FailureQueries(RecordQueries recorded, List<Anomaly> anomalies) {
+record FailureQueries(RecordQueries recorded, List<Anomaly> anomalies, RunRecord original) {
 
   /** The types of anomalies that do not concern any request. */
   private static final Set<String> WITHOUT_REQUESTS =
       Set.of("invariant", RunRecord.Violation.FAILED_RETRY);
+
+  FailureQueries(RecordQueries recorded, List<Anomaly> anomalies) {
+    this(recorded, anomalies, recorded.record());
+  }
 
   boolean isAborted() {
     return recorded.record().failure().isPresent();

@@ -34,6 +34,9 @@ public final class Summary {
   /** The line limit for findings, which leaves room for the verdict, the paths and the commands. */
   public static final int MAX_FINDING_LINES = MAX_LINES - 6;
 
+  /** Starts the line about consistency models. */
+  public static final String MODEL_LABEL = "  model         ";
+
   /** The reasons keep this many lines, even if the trace then exceeds the limit. */
   private static final int MIN_REASON_LINES = 6;
 
@@ -95,13 +98,12 @@ public final class Summary {
         traceIndex = traced.contains(reason) ? lines.size() : traceIndex;
       }
     }
-    // A failed run may have been shrunk, so the models that held in it say nothing about the
-    // program.
+    // The models that held in a shrunk run say nothing about the program.
+    boolean isShrunk = isFailure && record.timing().length() != RunRecord.Length.COMPLETE;
     List<String> model =
         CheckedModels.of(verdict, record.checkedHistory())
             .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
-            .map(models ->
-                "  model         " + (isFailure ? models.requirement() : models.describe()))
+            .map(models -> MODEL_LABEL + (isShrunk ? models.requirement() : models.describe()))
             .stream()
             .toList();
     // Every event and every quoted line says more than the counts of other anomalies.

@@ -42,10 +42,7 @@ final class AdviceTest {
         new Explanation(topic, "", List.of(new Event.Sent(run.messages().getFirst(), "")));
 
     assertThat(
-            Advice.of(
-                    new FailureQueries(new RecordQueries(run), List.of()),
-                    List.of(explanation),
-                    run)
+            Advice.of(new FailureQueries(new RecordQueries(run), List.of()), List.of(explanation))
                 .isPresent())
         .isEqualTo(hasHint);
   }
@@ -87,14 +84,16 @@ final class AdviceTest {
     Shrunk shrunk = Runs.shrink(test).orElseThrow();
     CheckedRun replay = CheckedRun.recorded(RunSpec.of(shrunk.plan(), test.program()));
 
-    assertThat(List.of(shrunk.run(), replay))
-        .map(BuggyNodes::screen)
-        .allSatisfy(screen ->
-            assertThat(screen).contains("sent no messages").doesNotContain(NO_REPLICATION));
+    assertThat(BuggyNodes.screen(shrunk.run()))
+        .contains("This shrunk run has no messages")
+        .doesNotContain("The nodes sent no messages", NO_REPLICATION);
+    assertThat(shrunk.run().verdict().evidence().explanations())
+        .noneMatch(one -> one.topic() == Topic.NO_REPLICATION);
+    assertThat(BuggyNodes.screen(replay)).doesNotContain(NO_REPLICATION);
   }
 
   @Test
-  void a_failed_run_names_only_the_required_model() {
+  void a_shrunk_run_names_only_the_required_model() {
     RunSpec test =
         test(
             "txn-rw-register",
@@ -104,5 +103,7 @@ final class AdviceTest {
 
     assertThat(BuggyNodes.screen(Runs.shrink(test).orElseThrow().run()).lines())
         .containsOnlyOnce(" model read-committed required (--consistency-models)");
+    assertThat(BuggyNodes.screen(CheckedRun.recorded(test)))
+        .contains("required (--consistency-models); ");
   }
 }

@@ -273,10 +273,7 @@ final class ProvenanceTest {
     var failed = new FailureQueries(new RecordQueries(scenes.run()), List.of(lost));
 
     assertThat(scenes.trace(lost).lines()).flatMap(Trace.Line::messages).contains(0L, 2L);
-    assertThat(
-            Advice.of(
-                failed, List.of(Facts.untested(failed).orElseThrow()), failed.recorded().record()))
-        .isEmpty();
+    assertThat(Advice.of(failed, List.of(Facts.untested(failed).orElseThrow()))).isEmpty();
   }
 
   @Test
