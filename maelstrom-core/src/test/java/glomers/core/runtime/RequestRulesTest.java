@@ -1,6 +1,7 @@
 package glomers.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.Body;
@@ -22,9 +23,13 @@ import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
 import glomers.core.runtime.wire.Inbound;
 import glomers.core.testing.NodeDriver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -269,6 +274,11 @@ final class RequestRulesTest {
       handled.add(message);
       handler.accept(message);
     }
+
+    @Override
+    public Optional<String> waitsFor() {
+      return Optional.of("a ping");
+    }
   }
 
   private final class RecordingPlatform implements Platform {
@@ -296,5 +306,145 @@ final class RequestRulesTest {
 
     @Override
     public void log(String line) {}
+  }
+
+  @Test
+  void an_init_without_a_list_of_names_is_refused() {
+    deliver("c0", 1, new Init("n0", null));
+    deliver("c0", 2, new Init("n0", Arrays.asList("n0", null)));
+
+    assertThat(host.node()).isEmpty();
+    assertThat(repliesTo("c0")).hasSize(2).hasOnlyElementsOfType(ErrorReply.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "c1, n0, init, 1, 1",
+    "c1, '', init, 0, 1",
+    "c1, n0, ask, 0, 1",
+    "'', n0, init, 0, 0"
+  })
+  void a_rejected_line_gets_one_error_as_soon_as_both_names_are_known(
+      String src, String dest, String type, int beforeInit, int afterInit) {
+    host.receive(new Inbound.Rejected(src, dest, type, OptionalLong.of(1), REFUSAL.toReply()));
+    assertThat(repliesTo(src)).hasSize(beforeInit);
+
+    deliver("c0", 1, INIT);
+    deliver("c0", 2, INIT);
+    assertThat(repliesTo(src)).hasSize(afterInit);
+  }
+
+  @Test
+  void a_message_without_an_id_is_neither_awaited_nor_answered() {
+    assertThat(host.hasUnansweredRequests()).isFalse();
+    host.receive(new Inbound.Delivered(new Message<>("c0", "n0", INIT)));
+    host.receive(new Inbound.Delivered(new Message<>("c1", "n0", new Ask())));
+    assertThat(host.hasUnansweredRequests()).isFalse();
+
+    deliver("c2", 1, new Ask());
+    reply(handled.getFirst());
+    reply(new Message<>("c3", "n0", new Ask()));
+
+    assertThat(sent).isEmpty();
+    assertThat(host.hasUnansweredRequests()).isTrue();
+  }
+
+  @Test
+  void a_request_that_has_waited_too_long_to_be_remembered_still_gets_its_reply() {
+    deliver("c0", 1, INIT);
+    IntStream.range(0, 8_193).forEach(msgId -> deliver("c1", msgId, new Ask()));
+
+    handled.forEach(this::reply);
+
+    assertThat(repliesTo("c1")).hasSize(8_193);
+    assertThat(host.hasUnansweredRequests()).isFalse();
+  }
+
+  @Test
+  void clients_whose_names_have_the_same_hash_get_their_own_replies() {
+    deliver("c0", 1, INIT);
+    deliver("Aa", 1, new Ask());
+
+    reply(deliver("BB", 1, new Ask()));
+
+    assertThat(repliesTo("Aa")).isEmpty();
+    assertThat(repliesTo("BB")).containsExactly(DONE);
+  }
+
+  @Test
+  void the_timer_of_an_answered_request_may_answer_its_retry() {
+    deliver("c0", 1, INIT);
+    handler =
+        request -> {
+          reply(request);
+          host.context().after(Duration.ZERO, () -> reply(request));
+        };
+    deliver("c1", 1, new Ask());
+    handler = _ -> {};
+    deliver("c1", 1, new Ask());
+
+    host.runTimers();
+
+    assertThat(repliesTo("c1")).containsExactly(DONE, DONE);
+  }
+
+  @Test
+  void an_io_failure_ends_the_node_without_a_reply() {
+    var failure = new UncheckedIOException(new IOException("the disk is full"));
+    deliver("c0", 1, INIT);
+    handler =
+        _ -> {
+          throw failure;
+        };
+
+    assertThatThrownBy(() -> deliver("c1", 1, new Ask())).isSameAs(failure);
+    assertThat(repliesTo("c1")).isEmpty();
+  }
+
+  @Test
+  void a_bug_in_the_handler_of_a_peer_message_ends_the_node() {
+    deliver("c0", 1, INIT);
+    handler =
+        _ -> {
+          throw new IllegalStateException("bug");
+        };
+
+    assertThatThrownBy(() -> deliver("n1", 1, new Ping())).isInstanceOf(NodeFailure.class);
+  }
+
+  @Test
+  void the_host_reports_what_its_node_waits_for() {
+    assertThat(host.waitsFor()).isEmpty();
+    deliver("c0", 1, INIT);
+
+    assertThat(host.waitsFor()).contains("a ping");
+  }
+
+  @Test
+  void the_backlog_counts_a_shared_body_once_and_ignores_calls_to_services() {
+    deliver("c0", 1, INIT);
+    Context context = host.context();
+    Ping ping = new Ping();
+    RetryPolicy once = RetryPolicy.once(Duration.ofSeconds(1));
+
+    context.call("lin-kv", ping, Done.class, once, _ -> {});
+    assertThat(context.backlogBytes()).isZero();
+
+    context.call("n1", ping, Done.class, once, _ -> {});
+    long first = context.backlogBytes();
+    context.call("n1", ping, Done.class, once, _ -> {});
+    assertThat(context.backlogBytes())
+        .isGreaterThan(first)
+        .isEqualTo(2 * first - context.heapBytes(ping));
+  }
+
+  @Test
+  void only_an_answered_call_runs_its_action() {
+    List<Done> replies = new ArrayList<>();
+
+    new CallResult.Failed<Done>(REFUSAL.toReply()).ifAnswered(replies::add);
+    new CallResult.Answered<>(DONE).ifAnswered(replies::add);
+
+    assertThat(replies).containsExactly(DONE);
   }
 }

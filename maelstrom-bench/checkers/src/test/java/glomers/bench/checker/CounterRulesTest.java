@@ -2,6 +2,7 @@ package glomers.bench.checker;
 
 import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
@@ -10,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Pairs the smallest history that breaks each rule of a counter with the nearest ones that do not.
@@ -69,5 +71,28 @@ final class CounterRulesTest {
     List<Operation> history = ShortHistories.parse("n0 1");
 
     assertThat(CHECKER.check(history).anomalies().getFirst().operations()).isEqualTo(history);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          valid     | n0 +3; n0 +-2; n0 3; n0 final 1
+          valid     | n0 +3; n0 +-2 unknown; n0 final 1
+          wrong-sum | n0 +3; n0 +-2 unknown; n0 final 2
+          wrong-sum | n0 +3; n0 +-2; n0 final 3
+          """)
+  void a_counter_that_may_decrease_has_no_overcount(String expected, String history) {
+    var checker = new CounterChecker(List.of("n0"), true);
+
+    assertThat(findings(checker.check(ShortHistories.parse(history)))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0 +1.5", "n0 +9223372036854775807; n0 +1"})
+  void a_sum_that_is_not_a_64_bit_integer_cannot_be_checked(String history) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> CHECKER.check(ShortHistories.parse(history)));
   }
 }

@@ -134,4 +134,59 @@ final class GeneralRulesTest {
     assertThat(verdict.decided().outcome(RuleSet.ALL))
         .isEqualTo(anomaly == null ? Verdict.Outcome.VALID : Verdict.Outcome.INVALID);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # The findings of EchoChecker and of ExceptionChecker, and the node that logged an exception
+          no-echo | exception* | NO_ANSWER      | n0 | KeyError
+          no-echo | valid      | NO_ANSWER      | n1 | KeyError
+          no-echo | valid      | NO_ANSWER      | n0 | TimeoutError
+          no-echo | exception* | CRASHED        | n1 | KeyError
+          no-echo | valid      | CRASHED        | n1 | deadline exceeded
+          no-echo | valid      | REFUSED        | n0 | KeyError
+          valid   | valid      | CLIENT_CRASHED | n0 | KeyError
+          """)
+  void the_kind_of_an_error_decides_which_rules_it_breaks(
+      String ofEcho, String ofExceptions, Operation.ErrorKind kind, String node, String error) {
+    List<Operation> history =
+        List.of(
+            new Operation(
+                0,
+                0,
+                "n0",
+                "echo",
+                Json.text("a"),
+                0,
+                Operation.Outcome.INFO,
+                1,
+                Json.nothing(),
+                kind,
+                error,
+                0));
+
+    assertThat(findings(new EchoChecker().check(history))).isEqualTo(ofEcho);
+    assertThat(findings(new ExceptionChecker(Map.of(node, error), true, false).check(history)))
+        .isEqualTo(ofExceptions);
+    assertThat(findings(new ExceptionChecker(Map.of(node, error), true, true).check(history)))
+        .isEqualTo("valid");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          duplicate-id | n0 1; n1 1
+          duplicate-id | n0 [1]; n0 2; n0 [1]
+          valid        | n0 1; n1 2
+          valid        | n0 1; n1 "1"
+          valid        | n0 unknown; n0 unknown; n0 fails
+          """)
+  void only_acknowledged_ids_must_differ(String expected, String history) {
+    assertThat(findings(new UniqueIdsChecker().check(ShortHistories.parse(history))))
+        .isEqualTo(expected);
+  }
 }

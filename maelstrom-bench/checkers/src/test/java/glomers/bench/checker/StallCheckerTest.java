@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StallCheckerTest {
 
@@ -122,5 +124,34 @@ final class StallCheckerTest {
     history.bad("n0", "send", "1", 1_000, Outcome.INFO, 6_000);
     assertThat(verdict(period(0, 10_000)).isValid()).isFalse();
     assertThat(verdict(period(0, 3_900)).isValid()).isTrue();
+  }
+
+  @Test
+  void a_slow_final_read_is_not_a_stall() {
+    history.finalRead(1, "n0", 1_000, 9_000, "1");
+
+    assertThat(verdict(period(0, 10_000)).isValid()).isTrue();
+  }
+
+  @Test
+  void without_a_limit_a_stall_is_only_measured() {
+    history.ok("n0", "send", "1", 1_000, 9_000, "1");
+
+    Verdict verdict =
+        new StallChecker(List.of(period(0, 10_000)), Set.of(), OptionalDouble.empty())
+            .check(history.list());
+
+    assertThat(verdict.isValid()).isTrue();
+    assertThat(verdict.figures()).containsEntry("longest-stall-millis", 8_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4000, false", "4001, true"})
+  void a_retry_continues_a_stall_for_up_to_one_second(int retryMillis, boolean isValid) {
+    history
+        .bad("n0", "send", "1", 1_000, Outcome.INFO, 3_000)
+        .ok("n0", "send", "2", retryMillis, 4_500, "1");
+
+    assertThat(verdict(period(0, 10_000)).isValid()).isEqualTo(isValid);
   }
 }

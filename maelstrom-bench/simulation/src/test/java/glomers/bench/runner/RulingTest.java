@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -129,5 +130,73 @@ final class RulingTest {
         .isEqualTo(ruling);
     assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SAME)))
         .isEqualTo(validity.name());
+  }
+
+  @Test
+  void a_limit_that_is_exceeded_after_a_refused_call_is_left_to_the_next_runtime() {
+    RunAttempt attempt =
+        attempt(Ending.COMPLETE, Validity.VALID, 31, Optional.of(new Guest.Unsupported("sockets")));
+
+    assertThat(Ruling.after(List.of(), attempt, AllowedRuntimes.ALL))
+        .isEqualTo(Ruling.Repeat.ON_NEXT_RUNTIME);
+  }
+
+  @Test
+  void an_earlier_failure_does_not_count_if_load_or_a_refused_call_may_have_caused_it() {
+    List<RunAttempt> earlier =
+        List.of(
+            simulated(Ending.COMPLETE, Validity.INVALID),
+            attempt(
+                Ending.OVER_BUDGET,
+                Validity.INVALID,
+                1,
+                Optional.of(new Guest.Unsupported("sockets"))));
+
+    assertThat(
+            label(
+                Ruling.after(
+                    earlier, simulated(Ending.COMPLETE, Validity.VALID), AllowedRuntimes.ALL)))
+        .isEqualTo("VALID");
+  }
+
+  @Test
+  void the_latest_failure_takes_precedence_over_that_of_a_truncated_simulation() {
+    List<RunAttempt> earlier = List.of(simulated(Ending.OVER_BUDGET, Validity.INVALID));
+
+    assertThat(
+            label(
+                Ruling.after(
+                    earlier, simulated(Ending.COMPLETE, Validity.CRASHED), AllowedRuntimes.ALL)))
+        .isEqualTo("CRASHED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ALL, false", "SIMULATORS, true"})
+  void only_a_search_tolerates_an_unfinished_simulation(
+      AllowedRuntimes allowed, boolean isTolerated) {
+    RunAttempt attempt = simulated(Ending.UNFINISHED, Validity.UNKNOWN);
+    var ruling = (Ruling.Accept) Ruling.after(List.of(), attempt, allowed);
+
+    assertThat(attempt.accepting(ruling.summary()).summary().isTolerated(true))
+        .isEqualTo(isTolerated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VALID, 29, false, false",
+    "VALID, 30, true, true",
+    "INVALID, 1, true, true",
+    "UNKNOWN, 1, true, false"
+  })
+  void an_undecided_run_prevents_a_pass_only_in_a_scenario(
+      Validity validity, int messages, boolean inScenario, boolean inSearch) {
+    RunAttempt attempt = attempt(Ending.COMPLETE, validity, messages, Optional.empty());
+    var search = new ScheduledRun(new Series("search", 1, _ -> null, LIMITS, true), 0, null);
+    var explored =
+        new RunAttempt(
+            search, Ending.COMPLETE, attempt.summary(), Optional.empty(), 0, Optional.empty());
+
+    assertThat(attempt.preventsPass()).isEqualTo(inScenario);
+    assertThat(explored.preventsPass()).isEqualTo(inSearch);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -79,5 +80,17 @@ final class TallyTest {
   @CsvSource({"VALID, 0", "INVALID, 1", "UNKNOWN, 2", "CRASHED, 255"})
   void a_verdict_has_the_exit_status_that_jepsen_gives_it(Validity verdict, int status) {
     assertThat(verdict.exitStatus()).isEqualTo(status);
+  }
+
+  @Test
+  void limits_survive_a_command_line() {
+    Limits limits =
+        Limits.parse(
+            Map.of(
+                "--messages-per-operation", "30", "--median-millis", "400", "--max-millis", "600"));
+
+    assertThat(limits.ofMessages().words()).containsExactly("--messages-per-operation", "30");
+    assertThat(limits.ofLatency().words())
+        .containsExactly("--median-millis", "400", "--max-millis", "600");
   }
 }

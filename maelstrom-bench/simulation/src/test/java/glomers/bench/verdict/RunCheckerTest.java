@@ -2,13 +2,21 @@ package glomers.bench.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -230,5 +238,202 @@ final class RunCheckerTest {
 
     assertThat(RunChecker.check(run.build("g-counter", ALL_RULES)).metrics().messagesPerOperation())
         .hasValue(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # The latencies of 49 replies, whether a message was lost, and the number of timeouts
+          UNKNOWN | 500 | 500  | false | 1
+          INVALID | 499 | 499  | false | 1
+          INVALID | 500 | 500  | false | 0
+          UNKNOWN | 1   | 1100 | false | 1
+          INVALID | 1   | 1100 | true  | 1
+          UNKNOWN | 500 | 500  | true  | 1
+          """)
+  void a_busy_machine_is_overloaded_if_requests_time_out_and_typical_replies_are_late(
+      String expected, int fasterHalfMillis, int slowerHalfMillis, boolean hasLoss, int timeouts) {
+    for (int id = 0; id < 49; id++) {
+      replyAfter(id % 2 == 0 ? fasterHalfMillis : slowerHalfMillis);
+    }
+    generate(timeouts == 0 ? "abort" : "timeout");
+    run.busyPart = OptionalDouble.of(1);
+    run.missed = Map.of(Fate.LOST, hasLoss ? 1L : 0L);
+
+    assertThat(run.verdict(IDS, "--availability total")).startsWith(expected);
+
+    replyAfter(slowerHalfMillis); // fewer than 2 % of the requests have now timed out
+    assertThat(run.verdict(IDS, "--availability total")).startsWith("INVALID");
+  }
+
+  /** Adds a request that gets a new ID. */
+  private void replyAfter(long millis) {
+    int index = run.events.history().size();
+    long startNanos = TimeUnit.MILLISECONDS.toNanos(10L * (index + 1));
+    run.events
+        .history()
+        .add(
+            new Operation(
+                index,
+                index,
+                "n0",
+                "generate",
+                Json.nothing(),
+                startNanos,
+                Operation.Outcome.OK,
+                startNanos + TimeUnit.MILLISECONDS.toNanos(millis),
+                Json.number(index),
+                "",
+                false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"499, 0, false", "500, 0, true", "1, 5000, true"})
+  void slowness_needs_a_late_reply_or_an_overloaded_machine(
+      int latencyMillis, int setupMillis, boolean expected) {
+    replyAfter(latencyMillis);
+    run.waiting = Map.of("n0", "an acknowledgement");
+    run.busyPart = OptionalDouble.of(1);
+    run.setupMillis = setupMillis;
+    RunRecord record = run.build(IDS, ALL_RULES);
+
+    assertThat(SmallMachine.mayExplain(record, RunChecker.check(record), RuleSet.ALL))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void slowness_does_not_explain_an_abort() {
+    generate("timeout");
+    run.failure = Optional.of(new RunRecord.Failure(true, "n0 did not restart"));
+    run.busyPart = OptionalDouble.of(1);
+    RunRecord record = run.build(IDS, ALL_RULES);
+
+    assertThat(RunChecker.check(record).validity()).isEqualTo(Validity.CRASHED);
+    assertThat(SmallMachine.mayExplain(record, RunChecker.check(record), RuleSet.ALL)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, c1, init_ok, CRASHED", "c1, n1, init_ok, CRASHED", "c1, n1, init, UNKNOWN"})
+  void a_busy_machine_excuses_a_failed_setup_only_if_a_node_wrote_nothing(
+      String src, String dest, String type, String expected) {
+    run.events
+        .sent(0, 0, "n0", "c0", Fate.DELIVERED, "{}")
+        .sent(0, 0, src, dest, Fate.DELIVERED, "{\"type\":\"" + type + "\"}");
+    run.failure = Optional.of(new RunRecord.Failure(true, "n1 did not reply to init"));
+    run.busyPart = OptionalDouble.of(1);
+
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo(expected);
+  }
+
+  @Test
+  void an_imported_history_needs_data_to_check() {
+    RunRecord imported =
+        RunRecord.ofEvents(
+            TestOptions.defaults(IDS, 2), List.of(), List.of(), List.of(), Optional.empty());
+
+    assertThat(RunChecker.check(imported).validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("VALID");
+  }
+
+  @Test
+  void a_malformed_reply_is_a_rejection_even_in_a_truncated_run() {
+    run.events
+        .history()
+        .add(
+            new Operation(
+                0,
+                0,
+                "n0",
+                "generate",
+                Json.nothing(),
+                0,
+                Operation.Outcome.INFO,
+                1,
+                Json.nothing(),
+                Operation.ErrorKind.MALFORMED_REPLY,
+                "no id",
+                0));
+    run.length = RunRecord.Length.TRUNCATED;
+
+    assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("INVALID never-ok malformed-reply");
+    assertThat(RunChecker.check(run.build(IDS, ALL_RULES)).anomalies())
+        .allMatch(WrongReplies::prove);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          invented   | 0 | true  | false
+          invented   | 1 | false | true
+          lost       | 0 | false | true
+          lost-write | 0 | false | true
+          unseen     | 0 | false | true
+          stalled    | 0 | true  | true
+          stale-read | 0 | true  | true
+          """)
+  void a_reply_proves_an_anomaly_unless_more_time_could_have_repaired_it(
+      String type, int finalRound, boolean isProven, boolean dependsOnSpeed) {
+    generate("1");
+    run.inFinalRound(finalRound);
+    Anomaly stricter = run.events.anomaly(type, "", 0);
+
+    assertThat(WrongReplies.provenNanos(stricter).isPresent()).isEqualTo(isProven);
+    assertThat(SmallMachine.dependOnSpeed(List.of(stricter), RuleSet.ALL))
+        .isEqualTo(dependsOnSpeed);
+    assertThat(SmallMachine.dependOnSpeed(List.of(stricter), RuleSet.MAELSTROM)).isTrue();
+    assertThat(WrongReplies.beforeAbort(run.build(IDS, ALL_RULES), List.of(stricter), RuleSet.ALL))
+        .isEmpty();
+  }
+
+  @Test
+  void a_read_that_timed_out_after_a_loss_leaves_a_truncated_run_undecided() {
+    run.events.succeeded(0, 0, "n0", "add", "1", "1").unanswered(10, 0, "n0", "read", "null");
+    run.length = RunRecord.Length.TRUNCATED;
+    run.dropped(Fate.LOST, 11, 11);
+
+    assertThat(run.verdict("g-counter", ALL_RULES)).isEqualTo("UNKNOWN");
+  }
+
+  @Test
+  void a_final_read_that_maelstrom_lacks_breaks_only_the_stricter_availability() {
+    generate("1 abort");
+    run.inFinalRound(2);
+
+    assertThat(run.verdict(IDS, "--availability total " + ALL_RULES)).startsWith("INVALID");
+    assertThat(run.verdict(IDS, "--availability total " + MAELSTROM_RULES)).startsWith("VALID");
+  }
+
+  @Test
+  void commits_are_checked_only_in_a_run_without_faults() {
+    RunRecord forgetful =
+        BuggyNodes.test(
+                "kafka", 1, "--rate 200 --key-count 2 --generator strict", BuggyNodes.log(List::of))
+            .run(RunObserver.NONE);
+    List<FaultEvent> pause = run.events.fault(0, "pause", true, "", "n0").run().faults();
+    RunRecord paused =
+        forgetful.withEvents(forgetful.history(), pause, List.of(), List.of(), Optional.empty());
+
+    assertThat(RunChecker.check(forgetful).anomalyCounts()).containsOnlyKeys("lost-commit");
+    assertThat(RunChecker.check(paused).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--max-stall 1, stalled", "--max-stale 1, stale-read"})
+  void a_brief_check_enforces_the_limits_on_time_too(String limit, String anomaly) {
+    RunRecord slow =
+        BuggyNodes.test(
+                "broadcast",
+                1,
+                "--time-limit 20 " + limit,
+                node ->
+                    node.on(
+                        "read", read -> node.after(2_000, () -> read.reply("messages", List.of()))))
+            .run(RunObserver.NONE);
+
+    assertThat(RunChecker.check(slow, true, _ -> {}).anomalyCounts()).containsKey(anomaly);
   }
 }

@@ -3,8 +3,12 @@ package glomers.bench.checker.kafka;
 import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.history.Operation;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests each rule of a log at its boundary. {@link KafkaMutantsTest} has a plain case of each. */
 final class LogRulesTest {
@@ -80,5 +84,65 @@ final class LogRulesTest {
         "0-1 p1 send k a -> 0; 1-2 p1 send k b -> 2; 2-3 p1 send k c -> 3; 3-4 p1 poll k@0 -> k:0=a,2=b,3=c;";
 
     assertThat(check(log + polls)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          valid                                     | 2-3 p2 poll k@1 -> k:1=b
+          lost-write poll-skip*                     | 2-3 p2 poll k@0 -> k:1=b
+          duplicate inconsistent-offsets lost-write | 2-3 p2 poll k@0 -> k:0=b
+          """)
+  void a_run_that_ends_early_loses_only_a_message_that_a_poll_has_passed(
+      String expected, String poll) {
+    List<Operation> history =
+        HistoryText.parse("0-1 p1 send k a -> 0\n1-2 p3 send k b -> 1\n" + poll);
+
+    assertThat(findings(new KafkaChecker().withoutConvergence().check(history)))
+        .isEqualTo(expected);
+    assertThat(findings(new KafkaChecker().check(history))).contains("lost-write");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # A message has vanished only if it may have been stored, and a poll had returned it.
+          inconsistent-offsets vanished-write* | 0-1 p1 send k a info; 0-1 p2 send k b info; 2-3 p3 poll k@0 -> k:0=a; 4-5 p4 final poll k@0 -> k:0=b
+          G1a inconsistent-offsets             | 0-1 p1 send k a fail; 0-1 p2 send k b info; 2-3 p3 poll k@0 -> k:0=a; 4-5 p4 final poll k@0 -> k:0=b
+          # A failed send has no position among its client's sends.
+          G1a                                  | 0-1 p1 send k a -> 5; 1-2 p1 send k b fail; 2-3 p2 poll k@0 -> k:4=b,5=a
+          # An assignment that drops a key or rewinds it ends the client's sequence of polls.
+          nonmonotonic-poll                    | 0-1 p1 send k a -> 0; 1-2 p2 poll k@0 -> k:0=a; 2-3 p2 assign k -> k@1; 3-4 p2 poll k@1 -> k:0=a
+          valid                                | 0-1 p1 send k a -> 0; 1-2 p2 poll k@0 -> k:0=a; 2-3 p2 rewind k ->; 3-4 p2 poll k@0 -> k:0=a
+          # Only a poll that had begun can have committed an offset.
+          phantom-commit*                      | 0-1 p1 send k a info; 2-3 p2 assign k -> k@5; 4-5 p3 poll k@0 info
+          """)
+  void an_operation_counts_only_if_it_may_have_taken_effect(String expected, String history) {
+    assertThat(check(history)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, nonmonotonic-poll", "true, valid"})
+  void an_imported_assignment_without_offsets_keeps_the_position_unless_it_rewinds(
+      boolean rewinds, String expected) {
+    List<Operation> history =
+        HistoryText.parse(
+            "0-1 p1 send k a -> 0\n1-2 p2 poll -> k:0=a\n2-3 p2 assign k ->\n3-4 p2 poll -> k:0=a");
+    ((ObjectNode) history.get(2).input()).put("seekToBeginning", rewinds);
+    ((ObjectNode) history.get(2).output()).remove("offsets");
+
+    assertThat(findings(new KafkaChecker().check(history))).isEqualTo(expected);
+  }
+
+  @Test
+  void a_listed_offset_is_checked_although_the_client_starts_at_zero() {
+    List<Operation> history = HistoryText.parse("0-1 p1 assign k -> k@0");
+    ((ObjectNode) history.getFirst().output()).putObject("committed").put("k", 1);
+
+    assertThat(findings(new KafkaChecker().check(history))).isEqualTo("phantom-commit*");
   }
 }

@@ -119,4 +119,26 @@ final class RegisterRulesTest {
         .isEqualTo("malformed-transaction*");
     assertThat(check("read-committed", Deaths.NONE, "a: append x 1 => aborted")).isEqualTo("valid");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # Elle sees no final reads.
+          G1a*  | a: w x 1 => aborted; final b: r x 1
+          G1b*  | a: w x 1, w x 2; final b: r x 1
+          # It orders versions only by a transaction's first read of a key.
+          G1c*  | a [0..9]: w x 1, r y 2; b [0..9]: w y 2, r x null, r x 1
+          """)
+  void an_anomaly_that_elle_cannot_see_breaks_only_the_stricter_rules(
+      String expected, String history) {
+    assertThat(check("read-committed", Deaths.NONE, history)).isEqualTo(expected);
+  }
+
+  @Test
+  void every_node_that_has_served_a_client_needs_a_final_read() {
+    assertThat(check("read-committed", Deaths.NONE, "a@n1: w x 1; final b: r x 1"))
+        .isEqualTo("unanswered-final-read*");
+  }
 }
