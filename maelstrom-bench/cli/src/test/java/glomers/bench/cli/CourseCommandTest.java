@@ -200,19 +200,19 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .contains(
             "\nINVALID  4 fails in the course's scenario",
-            "failed, so Maelstrom may miss this bug");
+            "runs of the scenario with your options failed\n");
   }
 
   @Test
-  void a_quick_run_that_fails_says_that_the_course_passes_also_in_a_table() throws IOException {
+  void a_quick_run_that_fails_says_that_the_scenario_passes_also_in_a_table() throws IOException {
     writeCounter(0, 5);
     String options = " --simulate --node-count 1 --time-limit 1 --rate 3 --no-shrink --no-store";
 
     assertThat(List.of(run("4" + options).out(), run("all" + options).out()))
         .allSatisfy(out ->
             assertThat(out)
-                .containsSubsequence(
-                    "4 fails in a quick run", "own test passed", "may miss this bug"));
+                .containsSubsequence("4 fails in a quick run", "scenario with your options passed")
+                .doesNotContain("Maelstrom may miss"));
   }
 
   @Test
@@ -336,7 +336,7 @@ final class CourseCommandTest {
   }
 
   @Test
-  void a_message_storm_has_no_verdict_and_names_the_command_that_goes_on() throws IOException {
+  void a_message_storm_has_no_verdict_and_its_next_step_is_to_fix_the_loop() throws IOException {
     Files.writeString(
         repository.resolve("Echo.java"),
         """
@@ -574,5 +574,17 @@ final class CourseCommandTest {
         .containsSubsequence(
             "\nINVALID", "TypeError: oops", "the course's own test has not been run")
         .doesNotContain("intermittent");
+  }
+
+  @Test
+  void all_names_a_challenge_that_it_skips_because_its_file_has_several() throws IOException {
+    HostTools.assumeInstalled("python3");
+    Files.writeString(
+        repository.resolve("main.py"),
+        "#!/usr/bin/env python3\nimport handlers\nREPLY = 'echo_ok'");
+    Files.writeString(repository.resolve("handlers.py"), "REPLIES = 'generate_ok', 'txn_ok'");
+
+    assertThat(run("all --simulate").out())
+        .containsPattern("\nSkipped 2, 6a, 6b, 6c, .* name it: .* 2 -C ");
   }
 }

@@ -33,8 +33,8 @@ public final class Watchdog {
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The limit for one step once a smaller run of another failure has hung, because further attempts
-   * may hang too. It cannot be much lower, because some healthy nodes need a second to start.
+   * The limit for one step while a hang is being shrunk, which reproduces the hang many times. It
+   * cannot be much lower, because some healthy nodes need a second to start.
    */
   private static final long MAX_SHRINKING_NANOS = TimeUnit.SECONDS.toNanos(2);
 

@@ -19,6 +19,9 @@ public final class CombinedResult {
 
   private static final int MAX_QUICKLY_REPLAYED_MESSAGES = 5_000;
 
+  /** However slow the replays were, the rest of the time limit remains for a few tiny runs. */
+  private static final double MAX_SHARE_OF_REPLAYS = 0.75;
+
   private final Tally tally;
   private final List<RunAttempt> repeatedAttempts;
   private final List<Failure> failures;
@@ -27,6 +30,9 @@ public final class CombinedResult {
 
   /** When the first failure began to be shrunk. All failures share one time limit. */
   private OptionalLong shrinkStartNanos = OptionalLong.empty();
+
+  /** How long the replays of the original runs have taken. */
+  private long replayNanos;
 
   CombinedResult(
       Tally tally,
@@ -87,9 +93,6 @@ public final class CombinedResult {
     private final RunAttempt attempt;
     private Optional<CheckedRun> explained = Optional.empty();
 
-    /** How long the replays of the original run took. They count toward the time for shrinking. */
-    private long replayNanos;
-
     private Failure(RunAttempt attempt) {
       this.attempt = attempt;
     }
@@ -118,7 +121,7 @@ public final class CombinedResult {
                 .run()
                 .map(this::explain)
                 .map(run -> hasTimeLeft(startNanos) ? locate(run) : run);
-        replayNanos = limitClock().nanoTime() - startNanos;
+        replayNanos += limitClock().nanoTime() - startNanos;
       }
       return explained;
     }
@@ -142,7 +145,7 @@ public final class CombinedResult {
 
     private boolean hasTimeLeft(long startNanos) {
       return shrinkSeconds().isEmpty()
-          || limitClock().nanoTime() - startNanos <= 1e9 * shrinkSeconds().getAsInt();
+          || replayNanos + limitClock().nanoTime() - startNanos <= 1e9 * shrinkSeconds().getAsInt();
     }
 
     private OptionalInt shrinkSeconds() {
@@ -189,8 +192,7 @@ public final class CombinedResult {
 
     /**
      * Returns whether the policy allows shrinking, and a smaller run could explain the failure. The
-     * failure must be reproducible, must follow the setup, and must not be a hang, for which each
-     * attempt would wait.
+     * failure must be reproducible, and must follow the setup.
      */
     public boolean canShrink() {
       return shrinkSeconds().isPresent()
@@ -198,19 +200,31 @@ public final class CombinedResult {
               .run()
               .filter(run -> run.verdict().hasSymptom())
               .map(CheckedRun::record)
-              .filter(run -> run.isRepeatable() && run.haveClientsBegun() && !run.endsInHang())
+              .filter(run -> run.isRepeatable() && run.haveClientsBegun())
               .isPresent()
           && run().orElseThrow().record().isRepeatable();
     }
 
-    /** Returns the smallest run that fails in the same way, if the failure can be shrunk. */
+    /** Returns whether a node hung until a time limit stopped it. This needs no replay. */
+    public boolean isHang() {
+      return attempt.run().filter(run -> run.record().endsInHang()).isPresent();
+    }
+
+    /** Shrinks any failure except a hang, for which each attempt would wait. */
     public Optional<Shrunk> shrink(IntConsumer progress) {
+      return isHang() ? Optional.empty() : shrinkEvenIfHang(progress);
+    }
+
+    /** Returns the smallest run that fails in the same way, if the failure can be shrunk. */
+    public Optional<Shrunk> shrinkEvenIfHang(IntConsumer progress) {
       if (!canShrink()) {
         return Optional.empty();
       }
       CheckedRun failed = run().orElseThrow();
+      long spentNanos =
+          Math.min(replayNanos, (long) (MAX_SHARE_OF_REPLAYS * 1e9 * shrinkSeconds().getAsInt()));
       shrinkStartNanos =
-          OptionalLong.of(shrinkStartNanos.orElse(limitClock().nanoTime() - replayNanos));
+          OptionalLong.of(shrinkStartNanos.orElse(limitClock().nanoTime() - spentNanos));
       return Shrinker.shrink(
           spec().program(),
           failed,

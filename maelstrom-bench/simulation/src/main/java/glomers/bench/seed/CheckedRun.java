@@ -116,10 +116,7 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
 
     // Recording a short run of a script costs less than simulating it again after a failure.
     boolean isRecorded =
-        detail == Detail.METRICS
-            && spec.plan().isEmpty()
-            && spec.program().program().isEmpty()
-            && isShort(spec.options());
+        detail == Detail.METRICS && spec.program().program().isEmpty() && isShort(spec);
     MessageJournal messages =
         isRecorded
                 || detail == Detail.FULL
@@ -127,7 +124,10 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
                 || spec.program().isCostlyToSimulate()
             ? new MessageJournal()
             : new MessageJournal(0);
-    RunRecord record = isRecorded ? spec.record(observer, messages) : spec.run(observer, messages);
+    RunRecord record =
+        isRecorded && spec.plan().isEmpty()
+            ? spec.record(observer, messages)
+            : spec.run(observer, messages);
     int operations = record.history().size();
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));
@@ -146,8 +146,13 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     return new CheckedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
   }
 
-  private static boolean isShort(TestOptions options) {
-    return options.load().rate() * options.load().timeLimitSeconds() <= MAX_SHORT_OPERATIONS;
+  private static boolean isShort(RunSpec spec) {
+    TestOptions.Load load = spec.options().load();
+    double operations =
+        spec.plan().isPresent()
+            ? spec.plan().get().operations().size()
+            : load.rate() * load.timeLimitSeconds();
+    return operations <= MAX_SHORT_OPERATIONS;
   }
 
   /** Checks that a run is reproducible. If the check is cancelled, the run keeps its verdict. */

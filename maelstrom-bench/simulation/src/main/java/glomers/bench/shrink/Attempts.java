@@ -309,11 +309,11 @@ sealed class Attempts permits ProcessAttempts {
   }
 
   /**
-   * Returns a run's record with its messages, and with the source lines that sent them if time is
-   * left.
+   * Returns a run's record with its messages, and with the source lines that sent them if the run
+   * is short or time is left.
    */
-  RunRecord withOrigins(CheckedRun run, long endNanos) {
-    if (clock.nanoTime() - endNanos > 0) {
+  RunRecord withOrigins(CheckedRun run) {
+    if (run.record().history().size() > CheckedRun.MAX_SHORT_OPERATIONS && isTimeUp()) {
       return withMessages(run);
     }
     RunSpec spec = RunSpec.of(run.record().plan().orElseThrow(), program);

@@ -53,8 +53,8 @@ import java.util.function.IntConsumer;
  *       is therefore not shrunk. Unless the node {@linkplain WrongReplies#isRejection rejected} the
  *       request, {@code never-ok} needs a recovery deadline, which only a simulation can be given
  *       afterwards.
- *   <li>A failure before the clients start is not shrunk, and neither is a hang that only a time
- *       limit ends.
+ *   <li>A failure before the clients start is not shrunk. Only the {@code shrink} command shrinks a
+ *       hang.
  *   <li>All simulated failures share one time limit, which includes the replays of the original
  *       run. The experiments that find the cause may take another quarter of that time.
  * </ul>
@@ -232,10 +232,7 @@ public final class Shrinker {
                 Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
             .orElse(attempts.best());
     boolean isMinimal = minimal.filter(run -> run == smallest).isPresent();
-    long endNanos =
-        startNanos
-            + Math.min(clock.nanoTime() - startNanos, budgetNanos)
-            + budgetNanos / EXPERIMENT_SHARE;
+    long endNanos = clock.nanoTime() + budgetNanos / EXPERIMENT_SHARE;
     return result(original, smallest, isMinimal, Optional.empty(), endNanos);
   }
 
@@ -250,7 +247,7 @@ public final class Shrinker {
       boolean isMinimal,
       Optional<Replays> replays,
       long endNanos) {
-    RunRecord record = attempts.withOrigins(smallest, endNanos);
+    RunRecord record = attempts.withOrigins(smallest);
     CheckedRun checked = new CheckedRun(record, RunChecker.check(record));
     RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
     boolean isReliable = isSimulated || replays.filter(Replays::areReliable).isPresent();

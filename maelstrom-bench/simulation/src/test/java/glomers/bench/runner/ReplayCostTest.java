@@ -54,17 +54,37 @@ final class ReplayCostTest {
   }
 
   @Test
-  void no_run_follows_a_replay_that_has_used_up_the_time_for_shrinking() {
-    Policy fiveSecondsPerRun =
-        Policy.CHECK.timedBy(() -> TimeUnit.SECONDS.toNanos(5L * runs.get()));
+  void the_saved_plan_of_a_hang_runs_only_once() {
+    RunSpec test = failingWith(Guest.Breakdown.ofHang("", ""));
+    RunSpec saved = RunSpec.of(test.toPlan(), test.program());
+    runs.set(0);
 
-    Shrunk shrunk =
-        Runs.shrink(
-                failingWith(new Guest.Breakdown("exited")),
-                fiveSecondsPerRun.shrinkingFor(OptionalInt.of(1)))
-            .orElseThrow();
+    CombinedResult result =
+        Runner.run(List.of(Series.of(saved)), Runs.UNTIMED_CHECK, Runner.Listener.NONE);
 
-    assertThat(shrunk.extent()).isEqualTo(Shrunk.Extent.NONE);
-    assertThat(runs).hasValue(2);
+    assertThat(result.failures().getFirst().run().orElseThrow().record().messages()).isNotEmpty();
+    assertThat(runs).hasValue(1);
+  }
+
+  /** Shrinks a crash whose first replay takes 5 s, and whose later runs take no time. */
+  private Shrunk shrinkAfterSlowReplay(int limitSeconds) {
+    Policy policy = Policy.CHECK.timedBy(() -> TimeUnit.SECONDS.toNanos(runs.get() < 2 ? 0 : 5));
+    return Runs.shrink(
+            failingWith(new Guest.Breakdown("exited")),
+            policy.shrinkingFor(OptionalInt.of(limitSeconds)))
+        .orElseThrow();
+  }
+
+  @Test
+  void a_replay_counts_toward_the_time_for_shrinking() {
+    assertThat(shrinkAfterSlowReplay(20).seconds()).isEqualTo(5);
+  }
+
+  @Test
+  void a_replay_that_exceeds_the_limit_leaves_time_for_a_tiny_run_and_its_origins() {
+    Shrunk shrunk = shrinkAfterSlowReplay(1);
+
+    assertThat(shrunk.isMinimal()).isTrue();
+    assertThat(shrunk.run().record().origins().byMessage()).isNotEmpty();
   }
 }

@@ -4,7 +4,6 @@ import static glomers.bench.options.Setting.RULES;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.course.Challenge;
 import glomers.bench.explain.BusiestSender;
@@ -132,9 +131,6 @@ final class ChallengePrinter {
     List<String> remarks = new ArrayList<>();
     solution.regressions().originOf(failure).ifPresent(remarks::add);
     outcome.measureIntermittence().ifPresent(remarks::add);
-    if (outcome.isOverBudget()) {
-      remarks.add(FailureOutput.AFTER_STORM);
-    }
     Optional<RunRecord> recorded = failure.run().map(CheckedRun::record);
     if (solution.runtimes().arguments().isEmpty()
         && recorded.filter(ChallengePrinter::mayNeedArguments).isPresent()) {

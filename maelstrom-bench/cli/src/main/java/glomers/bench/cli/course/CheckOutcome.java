@@ -57,12 +57,6 @@ record CheckOutcome(
             solution.runtimes().hasFallenBackToProcesses() && result.validity() == Validity.VALID);
   }
 
-  /** Returns whether the check ended without a verdict at the simulation's budget of work. */
-  boolean isOverBudget() {
-    return result.validity() == Validity.UNKNOWN
-        && last.run().filter(run -> run.record().isRunaway()).isPresent();
-  }
-
   /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
     return last.summary().isEndedOverLimit() || last.isOverLimit();
@@ -127,14 +121,15 @@ record CheckOutcome(
     if (tally.valid() == 0) {
       return Optional.empty();
     }
+    // Runs with other options or rules say nothing about the course's test on Maelstrom.
+    boolean isUnchanged = solution.given().texts().isEmpty();
+    String test = isUnchanged ? "the course's own test" : "the scenario with your options";
     String sentence =
         tally.failed() == 0
-            ? format(
-                "the course's own test passed %s, so Maelstrom may miss this bug",
-                tally.valid() == 1 ? "once" : tally.valid() + " times")
+            ? format("%s passed %s", test, tally.valid() == 1 ? "once" : tally.valid() + " times")
             : format(
-                "%d of %d runs of the course's own test failed, so Maelstrom may miss this bug",
-                tally.failed(), tally.failed() + tally.valid());
-    return Optional.of("  intermittent  " + sentence);
+                "%d of %d runs of %s failed", tally.failed(), tally.failed() + tally.valid(), test);
+    return Optional.of(
+        "  intermittent  " + sentence + (isUnchanged ? ", so Maelstrom may miss this bug" : ""));
   }
 }

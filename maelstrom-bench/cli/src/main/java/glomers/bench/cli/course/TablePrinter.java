@@ -6,6 +6,7 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.project.ProjectException;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.verdict.RunMetrics;
@@ -13,6 +14,7 @@ import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Prints the outcomes of several checks: a few lines after each, and one table at the end. */
@@ -42,9 +44,9 @@ final class TablePrinter {
       result.tally().warnings().forEach(terminal::println);
     }
     for (CombinedResult.Failure failure : result.failures()) {
+      // A hang is reported before its replay, which hangs too.
       String reason =
-          failure
-              .run()
+          (failure.isHang() ? Optional.<CheckedRun>empty() : failure.run())
               .flatMap(failed -> failed.verdict().reasons().stream().findFirst())
               .orElse(failure.summary().reason());
       terminal.println("  - " + reason.lines().findFirst().orElse(""));

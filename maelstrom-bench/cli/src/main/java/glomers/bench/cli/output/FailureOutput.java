@@ -19,12 +19,16 @@ import glomers.bench.swarm.Guarantees;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Explanation.Topic;
+import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,10 +37,6 @@ import java.util.function.Supplier;
  * @param store where to save runs; empty to save nothing
  */
 public record FailureOutput(Terminal terminal, TestedProgram program, Optional<Path> store) {
-
-  /** The next step after a message storm. As processes, such nodes could overload the machine. */
-  public static final String AFTER_STORM =
-      "  next          fix the loop that keeps sending messages, so that the run can finish";
 
   /** The lines that a check's findings and remarks share. A shrunk run needs less context. */
   private static final int MAX_LINES = 15;
@@ -54,14 +54,22 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    */
   public void explain(
       CombinedResult.Failure failure, Supplier<List<String>> remarks, Consumer<Path> onSaved) {
+    String title = "  run           " + RunFiles.title(failure.spec().options());
+    // The trace of a hang may need a replay, which hangs too.
+    List<String> early =
+        failure.isHang()
+            ? List.of(title, "  - " + failure.summary().reason().lines().findFirst().orElse(""))
+            : List.of();
+    early.forEach(terminal::println);
     showProgress(failure, 0);
     Optional<Path> folder = save(failure);
     folder.ifPresent(onSaved);
     Optional<Shrunk> shrunk = shrink(failure);
-    if (shrunk.isEmpty()) {
-      terminal.println("  run           " + RunFiles.title(failure.spec().options()));
+    if (shrunk.isEmpty() && early.isEmpty()) {
+      terminal.println(title);
     }
-    print(failure, shrunk, folder, command(failure.spec(), folder), remarks.get(), List.of());
+    print(
+        failure, shrunk, folder, command(failure.spec(), folder), remarks.get(), List.of(), early);
   }
 
   /** Returns the command that reproduces a run. A seed does not reproduce the replay of a plan. */
@@ -84,10 +92,24 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       String command,
       List<String> remarks,
       List<String> files) {
+    print(failure, shrunk, folder, command, remarks, files, List.of());
+  }
+
+  private void print(
+      CombinedResult.Failure failure,
+      Optional<Shrunk> shrunk,
+      Optional<Path> folder,
+      String command,
+      List<String> remarks,
+      List<String> files,
+      List<String> above) {
+    List<String> next =
+        shrunk.map(Shrunk::run).or(failure::run).flatMap(FailureOutput::afterStorm).stream()
+            .toList();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
-    int room = (shrunk.isPresent() ? MAX_SHRUNK_LINES : MAX_LINES) - remarks.size();
+    int room = (shrunk.isPresent() ? MAX_SHRUNK_LINES : MAX_LINES) - remarks.size() - next.size();
     List<String> findings = findings(failure, shrunk, room);
-    findings.forEach(terminal::println);
+    findings.stream().filter(line -> !above.contains(line)).forEach(terminal::println);
     failure.exceptionsLine(shrunk.isPresent(), findings).ifPresent(terminal::println);
     exceededGuarantees(failure.spec()).forEach(terminal::println);
     failure
@@ -96,10 +118,24 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         .map("  note          a refused call may have caused this. "::concat)
         .ifPresent(terminal::println);
     remarks.forEach(terminal::println);
+    next.forEach(terminal::println);
     files.forEach(terminal::println);
     if (shrunk.isEmpty() || folder.isEmpty() || !save(shrunk.get(), folder.get())) {
       printClosing(folder, command);
     }
+  }
+
+  /** Returns the next step, if a run has no verdict because it exceeded its budget of work. */
+  private static Optional<String> afterStorm(CheckedRun run) {
+    if (!run.record().isRunaway() || run.verdict().validity() != Validity.UNKNOWN) {
+      return Optional.empty();
+    }
+    boolean hasLoop =
+        run.verdict().evidence().explanations().stream().anyMatch(one -> one.topic() == Topic.LOOP);
+    return Optional.of(
+        hasLoop
+            ? "  next          fix the loop that keeps sending messages, so that the run can finish"
+            : "  next          look for a loop, or send fewer or smaller messages. If you intend this traffic, check with --processes or test without --simulate, which can overload your machine");
   }
 
   private List<String> exceededGuarantees(RunSpec test) {
@@ -119,7 +155,8 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * Explains a run that broke only a stricter rule. The run does not fail the check, so it is not
    * saved, and is not worth the time that shrinking a long run or processes takes.
    *
-   * @param above lines that have been printed, and are not repeated
+   * @param above lines that have been printed, and are not repeated. They name the models that held
+   *     in all runs
    */
   public void explainStricter(CombinedResult.Failure failure, List<String> above) {
     if (failure.summary().details().orElseThrow().requests().operations() > MAX_SHORT_OPERATIONS) {
@@ -129,7 +166,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     Optional<Shrunk> shrunk = failure.spec().isSimulated() ? shrink(failure) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     findings(failure, shrunk, Summary.MAX_FINDING_LINES).stream()
-        .filter(line -> above.stream().noneMatch(printed -> printed.startsWith(line)))
+        .filter(line -> !above.contains(line) && !line.startsWith(Summary.MODEL_LABEL))
         .forEach(terminal::println);
   }
 
@@ -201,7 +238,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * Shrinks a stored run, and explains the result. Returns false if the failure cannot be shrunk.
    */
   public boolean shrinkStored(CombinedResult.Failure failure, Path folder) {
-    Optional<Shrunk> shrunk = shrinkWithProgress(failure);
+    Optional<Shrunk> shrunk = withProgress(failure, failure::shrinkEvenIfHang);
     shrunk.ifPresent(small -> {
       small.text().forEach(terminal::println);
       save(small, folder);
@@ -215,12 +252,13 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         && Shrinker.canShrink(failure.run().orElseThrow())) {
       terminal.progress("  shrinking with processes can take over a minute; --no-shrink skips it");
     }
-    return shrinkWithProgress(failure);
+    return withProgress(failure, failure::shrink);
   }
 
-  private Optional<Shrunk> shrinkWithProgress(CombinedResult.Failure failure) {
+  private Optional<Shrunk> withProgress(
+      CombinedResult.Failure failure, Function<IntConsumer, Optional<Shrunk>> shrinker) {
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      return failure.shrink(attempts -> showProgress(failure, attempts));
+      return shrinker.apply(attempts -> showProgress(failure, attempts));
     }
   }
 

@@ -206,7 +206,7 @@ public final class SweepOutput implements Runner.Listener {
             .toList();
     for (CombinedResult.Failure failure : shrinkable) {
       long seed = failure.summary().seed();
-      if (result.isShrinkTimeUp()) {
+      if (result.isShrinkTimeUp() && !failure.isHang()) {
         terminal.println(
             PlainText.format(
                 "No time was left to shrink seed %d. To shrink it, run its command above.", seed));
@@ -216,8 +216,9 @@ public final class SweepOutput implements Runner.Listener {
       terminal.println("");
       terminal.println(
           PlainText.format(
-              "Seed %d before shrinking: %s, %s",
+              "Seed %d%s: %s, %s",
               seed,
+              failure.isHang() ? "" : " before shrinking",
               RunReport.nodes(run.options().nodes()),
               PlainText.count(run.history().size(), "operation")));
       Runtimes runtimes = subjects.get(failure.scheduled().series().name()).runtimes;

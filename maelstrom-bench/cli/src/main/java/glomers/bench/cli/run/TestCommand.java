@@ -224,9 +224,6 @@ public final class TestCommand extends Subcommand {
     Optional<Path> path = folder.map(RunFolder::path);
     if (verdict.hasSymptom() && failure.isPresent()) {
       List<String> files = new ArrayList<>();
-      if (run.record().isRunaway() && verdict.validity() == Validity.UNKNOWN) {
-        files.add(FailureOutput.AFTER_STORM);
-      }
       path.ifPresent(where -> files.add("  files         " + where));
       if (isSimulated) {
         files.add("  history hash  " + historyHash);
