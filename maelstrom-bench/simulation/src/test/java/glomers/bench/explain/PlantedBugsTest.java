@@ -572,7 +572,9 @@ public final class PlantedBugsTest {
                             node.send("n1", "share", "message", value);
                           }
                         }))
-            .says("The nodes sent no messages", "n1 acknowledged it at 0 s, but n2 still lacks it"),
+            .says(
+                "This shrunk run has no messages",
+                "n1 acknowledged it at 0 s, but n2 still lacks it"),
         bug(
                 "a node that has no neighbours after its restart",
                 "broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill --nemesis-interval 4",
