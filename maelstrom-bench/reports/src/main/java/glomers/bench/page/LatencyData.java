@@ -106,7 +106,7 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
       rows.add(
           Row.of(
               LAG,
-              "Counts each key of each poll.",
+              "Counts each key of each poll before the final reads.",
               lags.size(),
               quantiles(lags, PollLag::lagNanos),
               Metric.MEDIAN));

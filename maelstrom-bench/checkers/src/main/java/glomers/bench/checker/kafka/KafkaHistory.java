@@ -97,7 +97,10 @@ final class KafkaHistory {
         for (JsonNode pair : messages.path(asked.getKey())) {
           next = Math.max(next, pair.get(0).longValue() + 1);
         }
-        log.positions.add(new Position(next, poll.invokedNanos()));
+        // The final polls reread the whole log, so their positions are no measure of lag.
+        if (!poll.isFinal()) {
+          log.positions.add(new Position(next, poll.invokedNanos()));
+        }
       } else if (log.unansweredPoll.isEmpty()) {
         log.unansweredPoll = Optional.of(poll);
       }

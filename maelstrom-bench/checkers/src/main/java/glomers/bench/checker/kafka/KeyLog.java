@@ -184,10 +184,10 @@ final class KeyLog {
   }
 
   /**
-   * Returns the lag of each successful poll. The lag is the age, at the start of the poll, of the
-   * first message that the poll left unread, counted from when that message became known. Like
-   * Jepsen's metric of the same name, it is a lower bound, and is zero for a client that is up to
-   * date. Lag is not a violation.
+   * Returns the lag of each successful poll before the final reads. The lag is the age, at the
+   * start of the poll, of the first message that the poll left unread, counted from when that
+   * message became known. Like Jepsen's metric of the same name, it is a lower bound, and is zero
+   * for a client that is up to date. Lag is not a violation.
    */
   LongStream lagsNanos() {
     long soonest = Long.MAX_VALUE;

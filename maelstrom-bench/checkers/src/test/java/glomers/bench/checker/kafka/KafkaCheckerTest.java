@@ -474,6 +474,21 @@ class KafkaCheckerTest {
   }
 
   @Test
+  void final_polls_that_reread_the_log_in_pages_have_no_lag() {
+    Verdict verdict =
+        check(
+            """
+            0-1   p1 send k a -> 0
+            1-2   p1 send k b -> 1
+            50-51 p2 final poll k@0 -> k:0=a
+            52-53 p2 final poll k@1 -> k:1=b
+            """);
+
+    assertThat(verdict.figures())
+        .containsEntry("realtime-lag-millis", java.util.Map.of("0.5", 0.0, "1", 0.0));
+  }
+
+  @Test
   void the_metrics_count_all_anomalies_but_the_verdict_lists_only_the_first_eight() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 20; i++) {
