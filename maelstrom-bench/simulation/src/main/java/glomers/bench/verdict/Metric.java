@@ -14,7 +14,7 @@ public enum Metric {
       "Messages per operation",
       "%,.2f",
       RunMetrics::messagesPerOperation,
-      "Messages between nodes and services, divided by the number of client operations."),
+      "Messages between nodes and services, divided by the number of client operations. Counting stops where a run on Maelstrom would end."),
   BYTES(
       "Bytes per operation",
       "%,.0f",
