@@ -19,7 +19,7 @@ help:
 	@echo "Write and check your own solutions:"
 	@echo "  make practice   Copy a Java starter for each challenge to ./practice; then run"
 	@echo "                  make 3b FILE=practice/MyBroadcast.java"
-	@echo "  make install    Put maelstrom-bench on your PATH; then, in your repository, run"
+	@echo "  make install    Put maelstrom-bench on your PATH; in your repository, run"
 	@echo "                  maelstrom-bench 3c"
 	@echo "  make uninstall  Remove it again"
 	@echo
