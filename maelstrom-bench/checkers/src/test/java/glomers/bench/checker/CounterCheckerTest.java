@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CounterCheckerTest {
@@ -91,9 +92,23 @@ final class CounterCheckerTest {
       all += delta;
     }
     assertThat(outcomeOfFinalRead(0)).isEqualTo(Verdict.Outcome.VALID);
+    assertThat(outcomeOfFinalRead(all)).isEqualTo(Verdict.Outcome.VALID);
     assertThat(outcomeOfFinalRead(all / 2)).isEqualTo(Verdict.Outcome.UNKNOWN);
     assertThat(outcomeOfFinalRead(all + 1)).isEqualTo(Verdict.Outcome.INVALID);
     assertThat(outcomeOfFinalRead(-1)).isEqualTo(Verdict.Outcome.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10000, VALID", "10001, UNKNOWN"})
+  void up_to_ten_thousand_separate_sums_are_checked_exactly(int sums, Verdict.Outcome expected) {
+    // Powers of two and a remainder reach every even number up to their total.
+    int remaining = 2 * (sums - 1);
+    for (int delta = 2; remaining > 0; delta *= 2) {
+      history.bad("n0", "add", "" + Math.min(delta, remaining), 0, Outcome.INFO, 5000);
+      remaining -= delta;
+    }
+
+    assertThat(outcomeOfFinalRead(2)).isEqualTo(expected);
   }
 
   private Verdict.Outcome outcomeOfFinalRead(long value) {

@@ -39,6 +39,7 @@ final class CounterRulesTest {
           no-final-read*       | n0 +3; n0 final unknown
           # An earlier read is an integer, and at most the sum of the additions that have begun.
           overcount*           | n0 +3; n0 4; n0 final 3
+          overcount*           | n0 +3; n0 +-2; n0 4; n0 final 1
           valid                | n0 +3; n0 0; n0 final 3
           overcount*           | n0 3; n0 +3; n0 final 3
           valid                | n0 3 slowly; n0 +3; n0 final 3

@@ -154,4 +154,32 @@ final class StallCheckerTest {
 
     assertThat(verdict(period(0, 10_000)).isValid()).isEqualTo(isValid);
   }
+
+  @ParameterizedTest
+  @CsvSource({"999, 5001, false", "1000, 5001, true", "999, 5000, true"})
+  void only_requests_that_overlap_the_period_form_a_stall(int from, int to, boolean isValid) {
+    history
+        .bad("n0", "send", "1", 900, Outcome.FAIL, 1_000)
+        .bad("n0", "send", "2", 5_000, Outcome.FAIL, 5_100);
+
+    assertThat(verdict(period(from, to)).isValid()).isEqualTo(isValid);
+  }
+
+  @Test
+  void an_immediate_refusal_begins_a_stall_but_an_immediate_success_does_not() {
+    history
+        .ok("n0", "send", "1", 1_000, 1_000, "1")
+        .bad("n0", "send", "2", 5_000, Outcome.FAIL, 5_000);
+    assertThat(verdict(period(0, 10_000)).isValid()).isTrue();
+
+    history.bad("n0", "send", "3", 9_000, Outcome.FAIL, 9_000);
+    assertThat(verdict(period(0, 10_000)).isValid()).isFalse();
+  }
+
+  @Test
+  void a_success_at_the_instant_of_a_request_does_not_end_its_stall() {
+    history.ok("n0", "send", "1", 900, 1_000, "1").ok("n0", "send", "2", 1_000, 4_001, "2");
+
+    assertThat(verdict(period(0, 10_000)).isValid()).isFalse();
+  }
 }

@@ -38,6 +38,7 @@ final class LogRulesTest {
           # Maelstrom omits that check only if the client was assigned other keys between the sends.
           nonmonotonic-send*                     | 0-1 p1 send k a -> 5; 1-2 p1 assign l -> l@0; 2-3 p1 send k b -> 4
           nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign k -> k@0; 2-3 p1 send k b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign l -> k@0; 2-3 p1 send k b -> 4
           nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p2 assign l -> l@0; 2-3 p1 send k b -> 4
           nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign l fail; 2-3 p1 send k b -> 4
           nonmonotonic-send                      | 0-1 p1 assign l -> l@0; 1-2 p1 send k a -> 5; 2-3 p1 send k b -> 4
@@ -74,10 +75,14 @@ final class LogRulesTest {
           valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 rewind k -> k@0; 6-7 p2 poll k@0 -> k:0=a
           late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           poll-skip*                  | 4-6 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          late-appearance* poll-skip* | 4-9 p2 poll k@2 -> k:3=c; 4-5 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          poll-skip                   | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@3 -> k:3=c; 8-9 p3 poll k@2 -> k:2=b
           poll-skip* vanished-write*  | 4-5 p2 final poll k@2 -> k:3=c
           valid                       | 4-5 p2 final poll k@2 -> k:2=b
           # An imported history may lack the requested offsets.
           valid                       | 4-5 p2 poll -> k:2=b; 6-7 p2 poll -> k:3=c
+          valid                       | 4-5 p2 poll -> k:2=b; 6-7 p2 final poll -> k:3=c
           """)
   void a_client_reads_a_sparse_log_in_order(String expected, String polls) {
     String log =
@@ -92,13 +97,14 @@ final class LogRulesTest {
       textBlock =
           """
           valid                                     | 2-3 p2 poll k@1 -> k:1=b
+          valid                                     | 1-2 p4 send k c -> -1; 2-3 p2 poll k@1 -> k:1=b; 2-3 p5 poll k@-1 -> k:-1=c
           lost-write poll-skip*                     | 2-3 p2 poll k@0 -> k:1=b
           duplicate inconsistent-offsets lost-write | 2-3 p2 poll k@0 -> k:0=b
           """)
   void a_run_that_ends_early_loses_only_a_message_that_a_poll_has_passed(
       String expected, String poll) {
     List<Operation> history =
-        HistoryText.parse("0-1 p1 send k a -> 0\n1-2 p3 send k b -> 1\n" + poll);
+        HistoryText.parse("0-1 p1 send k a -> 0\n1-2 p3 send k b -> 1\n" + poll.replace(';', '\n'));
 
     assertThat(findings(new KafkaChecker().withoutConvergence().check(history)))
         .isEqualTo(expected);
@@ -144,5 +150,13 @@ final class LogRulesTest {
     ((ObjectNode) history.getFirst().output()).putObject("committed").put("k", 1);
 
     assertThat(findings(new KafkaChecker().check(history))).isEqualTo("phantom-commit*");
+  }
+
+  @Test
+  void a_message_that_a_poll_returns_out_of_order_has_not_appeared_late() {
+    String sends = "0-1 p1 send k a -> 0; 1-2 p1 send k b -> 1;";
+
+    assertThat(check(sends + "2-3 p2 poll k@0 -> k:1=b,0=a; 4-5 p3 poll k@0 -> k:0=a"))
+        .isEqualTo("int-nonmonotonic-poll poll-skip*");
   }
 }

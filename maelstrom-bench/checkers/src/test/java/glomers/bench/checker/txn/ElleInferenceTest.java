@@ -110,6 +110,7 @@ final class ElleInferenceTest {
     String alone = "alice: r x 7, w x 7";
     assertOnlyOurs("read-uncommitted", alone);
     assertOnlyOurs("read-committed", alone);
+    assertOnlyOurs("read-committed", "bob: w y 7\ncarol: r y 7, r x null\n" + alone);
     String readByAnother = "bob: r x 7\n" + alone;
     assertOnlyOurs("read-uncommitted", readByAnother);
     assertMaelstroms("future-read", "read-committed", readByAnother);
@@ -136,6 +137,20 @@ final class ElleInferenceTest {
         alice: w x 1, w y 1 => unknown
         bob: r x 1, r y null
         """);
+  }
+
+  @Test
+  void maelstrom_infers_no_dependency_from_a_write_of_unknown_outcome() {
+    String history = "bob: r x 1\nalice: w x 1";
+    assertMaelstroms("G1c-realtime", "strict-serializable", history);
+    assertOnlyOurs("strict-serializable", history + " => unknown");
+  }
+
+  @Test
+  void maelstrom_infers_an_anti_dependency_only_from_the_first_read_of_a_key() {
+    String writes = "alice: w x 1\nbob: r x 1, w x 2, w y 1\ncarol: w x 3\n";
+    assertMaelstroms("G-single-item", "consistent-view", writes + "dave: r x 1, r y 1");
+    assertOnlyOurs("consistent-view", writes + "dave: r x 3, r x 1, r y 1");
   }
 
   @Test

@@ -2,7 +2,10 @@ package glomers.bench.checker.txn;
 
 import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Verdict;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -20,7 +23,11 @@ final class RegisterRulesTest {
   private static String check(String model, Deaths excuses, String history) {
     TxnChecker checker = TxnChecker.ofModels(List.of(model)).excusing(excuses);
     List<Operation> operations = TextHistory.parse(history.replace("; ", "\n"));
-    String found = findings(checker.check(operations));
+    Verdict verdict = checker.check(operations);
+    assertThat(verdict.anomalies())
+        .map(Anomaly::type)
+        .hasSameElementsAs(verdict.anomalyCounts().keySet());
+    String found = findings(verdict);
     assertThat(findings(checker.decidingOnDemand().check(operations)))
         .as("the findings of a search's faster check")
         .isEqualTo(found);
@@ -36,6 +43,7 @@ final class RegisterRulesTest {
           internal*              | a: w x 1, w x 2, r x 1
           valid                  | a: w x 1, w x 2, r x 2
           internal*              | a: w x 1, r x null
+          internal*              | a: w x 1, r x 1, r x null
           valid                  | a: w x 1, r y null
           valid                  | a: r x null, w x 1, r x 1, w x 2, r x 2
           future-read*           | a: r x 1, w x 1
@@ -72,6 +80,7 @@ final class RegisterRulesTest {
           G1a   | a: w x 1 => aborted; b: r x 1
           valid | a: w x 1 => aborted; b: r x null
           G1b   | a: w x 1, w x 2; b: r x 1
+          G1b   | a [0..9]: w x 1, r y 2, w y 1, w x 3; b [0..9]: w y 2, r x 1, w x 2
           valid | a: w x 1, w x 2; b: r x 2
           valid | a: w x 1, w y 2; b: r x 1
           G1c   | a [0..9]: w x 1, r y 2; b [0..9]: w y 2, r x 1
@@ -113,6 +122,37 @@ final class RegisterRulesTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          internal*              | txn   | OK   | [["w","x",1],["r","x",null]]
+          valid                  | txn   | INFO | [["w","x",1],["r","x",null]]
+          malformed-transaction* | txn   | OK   | {}
+          valid                  | crash | OK   | {}
+          """)
+  void only_the_output_of_an_acknowledged_transaction_is_a_reply(
+      String expected, String function, Operation.Outcome outcome, String json) {
+    Operation any = TextHistory.parse("a: w x 1").getFirst();
+    List<Operation> history =
+        List.of(any.as(function, Json.parse(json), outcome, Json.parse(json)));
+
+    assertThat(findings(TxnChecker.ofModels(List.of("read-committed")).check(history)))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void a_read_after_a_write_of_its_key_adds_no_dependency() {
+    assertThat(check("read-committed", Deaths.NONE, "a: w x 1, r x 2; b: w x 2, r x 1"))
+        .isEqualTo("internal*");
+  }
+
+  @Test
+  void a_checker_needs_a_model() {
+    assertThatIllegalArgumentException().isThrownBy(() -> new TxnChecker(List.of()));
+  }
+
   @Test
   void a_node_must_refuse_an_invalid_transaction() {
     assertThat(check("read-committed", Deaths.NONE, "a: append x 1"))
@@ -140,5 +180,11 @@ final class RegisterRulesTest {
   void every_node_that_has_served_a_client_needs_a_final_read() {
     assertThat(check("read-committed", Deaths.NONE, "a@n1: w x 1; final b: r x 1"))
         .isEqualTo("unanswered-final-read*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"monotonic-atomic-view", "read-atomic", "causal-cerone", "serializable"})
+  void the_faster_check_still_decides_a_stronger_model_that_is_required(String model) {
+    assertThat(check(model, Deaths.NONE, "a: w x 1; b: r x 1")).isEqualTo("valid");
   }
 }

@@ -1,0 +1,46 @@
+package glomers.bench.checker.txn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.Verdict.Outcome;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a search which gives up leaves its models undecided. */
+final class SearchLimitTest {
+  /**
+   * Every cycle has two anti-dependencies, so the search for a G-single follows the whole chain
+   * from each reader in vain.
+   */
+  @ParameterizedTest
+  @CsvSource({"2, VALID", "1700, UNKNOWN"})
+  void a_cycle_search_proves_a_model_only_if_it_finishes(int size, Outcome expected) {
+    StringBuilder text = new StringBuilder("a: w x 1, w k0 1\n");
+    for (int link = 0; link < size; link++) {
+      text.append("a: r k" + link + " 1, w k" + (link + 1) + " 1\n");
+    }
+    text.append("a: r k" + size + " 1, r y null\nb: w y 1\n");
+    text.append("reader: r y 1, r x null\n".repeat(size));
+    TxnHistory history = new TxnHistory(TextHistory.parse(text.toString()), false);
+    List<Edge> edges = new Dependencies(history).versions().edges;
+    ConsistencyModel model = ConsistencyModel.named("consistent-view");
+    Findings findings = new Findings(false, Set.of(model));
+
+    new DependencyCycles(history, edges, findings, "G-single-item"::equals).find();
+
+    assertThat(findings.outcome(model)).isEqualTo(expected);
+  }
+
+  @Test
+  void undecided_serializability_leaves_its_equivalent_models_undecided() {
+    Findings findings = new Findings(false, Set.copyOf(ConsistencyModel.serial()));
+    findings.addUndecided(Set.of(ConsistencyModel.STRICT_SERIALIZABLE), "too large");
+    assertThat(ConsistencyModel.serial()).map(findings::outcome).containsOnly(Outcome.VALID);
+
+    findings.addUndecided(Set.of(ConsistencyModel.SERIALIZABLE), "too large");
+    assertThat(ConsistencyModel.serial()).map(findings::outcome).containsOnly(Outcome.UNKNOWN);
+  }
+}
