@@ -199,4 +199,21 @@ final class RulingTest {
     assertThat(attempt.preventsPass()).isEqualTo(inScenario);
     assertThat(explored.preventsPass()).isEqualTo(inSearch);
   }
+
+  @ParameterizedTest
+  @CsvSource({"NONE", "OTHER_PROGRAMS"})
+  void an_undecided_run_stays_undecided_on_a_busy_machine(Competition competition) {
+    RunAttempt attempt =
+        simulated(Ending.COMPLETE, Validity.UNKNOWN)
+            .ofProcesses(SCHEDULED, Ending.COMPLETE, new RunAttempt.Load(0.99, true, competition));
+    List<RunAttempt> earlier = List.of(simulated(Ending.OVER_BUDGET, Validity.UNKNOWN));
+
+    assertThat(Ruling.after(earlier, attempt, AllowedRuntimes.ALL))
+        .isEqualTo(new Ruling.Accept(attempt.summary()));
+  }
+
+  @Test
+  void an_attempt_that_the_simulator_refused_proves_nothing() {
+    assertThat(simulated(Ending.REFUSED, Validity.UNKNOWN).mayBeDueToRefusal()).isTrue();
+  }
 }

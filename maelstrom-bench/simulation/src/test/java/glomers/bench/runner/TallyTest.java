@@ -48,6 +48,7 @@ final class TallyTest {
               : RunSummary.unfinished(1, run, "");
       tally.add(summary, summary.validity(), isSearch);
     }
+    assertThat(tally.aborted()).isEqualTo(runs.contains("CRASHED") ? 1 : 0);
     return tally.validity();
   }
 

@@ -12,6 +12,8 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
+import glomers.bench.runner.RunSummary;
+import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +74,11 @@ final class RunCheckerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1 abort, true, INVALID no-recovery", "abort abort, false, INVALID never-ok"})
+  @CsvSource({
+    "1 abort, true, INVALID no-recovery",
+    "abort abort, true, INVALID no-recovery",
+    "abort abort, false, INVALID never-ok"
+  })
   void a_probe_must_succeed_before_the_deadline(
       String results, boolean hasEverSucceeded, String expected) {
     generate(results);
@@ -435,5 +441,39 @@ final class RunCheckerTest {
             .run(RunObserver.NONE);
 
     assertThat(RunChecker.check(slow, true, _ -> {}).anomalyCounts()).containsKey(anomaly);
+  }
+
+  @Test
+  void the_final_reads_of_transactions_are_not_operations_of_maelstrom() {
+    run.events.succeeded(0, 0, "n0", "txn", "[]", "[]").succeeded(10, 0, "n0", "txn", "[]", "[]");
+    run.inFinalRound(1);
+
+    RunVerdict verdict = RunChecker.check(run.build("txn-rw-register", ALL_RULES));
+
+    assertThat(verdict.metrics().messagesPerOperation()).hasValue(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[], 0.1", "[7], 0.1", "[], 0.99"})
+  void a_search_tolerates_a_run_with_nothing_to_check_whatever_the_load(
+      String values, double busyPart) {
+    run.events.succeeded(0, 0, "n0", "read", "null", values);
+    run.busyPart = OptionalDouble.of(busyPart);
+    run.setupMillis = 9_000;
+
+    assertThat(summary("broadcast").isUndecided()).isTrue();
+  }
+
+  @Test
+  void a_search_does_not_tolerate_a_reply_that_breaks_the_checker_of_maelstrom() {
+    run.events.succeeded(0, 0, "n0", "txn", "[[\"r\",1,null]]", "[[\"r\",1,[7]]]");
+
+    assertThat(summary("txn-list-append").validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(summary("txn-list-append").isUndecided()).isFalse();
+  }
+
+  private RunSummary summary(String workload) {
+    RunRecord record = run.build(workload, MAELSTROM_RULES);
+    return RunSummary.of(new CheckedRun(record, RunChecker.check(record)));
   }
 }

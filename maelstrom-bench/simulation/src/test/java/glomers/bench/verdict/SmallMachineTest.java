@@ -139,4 +139,22 @@ final class SmallMachineTest {
                 List.of(new LogLine(0, "n0", "started"), new LogLine(0, "n1", "started"))))
         .isEmpty();
   }
+
+  @Test
+  void a_busy_machine_excuses_neither_a_later_crash_nor_a_run_without_any_reply() {
+    var run = new RecordBuilder();
+    run.busyPart = OptionalDouble.of(0.99);
+    assertThat(SmallMachine.diagnostic(2, run.build("unique-ids", "--rules all"))).isEmpty();
+
+    run.events.fault(0, "pause", true, "", "n0").unanswered(0, 0, "n0", "generate", "null");
+    assertThat(run.verdict("unique-ids", "--rules all")).startsWith("INVALID");
+
+    run.failure = Optional.of(new RunRecord.Failure(true, "n0 hangs"));
+    assertThat(run.verdict("unique-ids", "--rules all")).startsWith("CRASHED");
+  }
+
+  @Test
+  void a_single_node_cannot_have_been_starved_by_other_nodes() {
+    assertThat(SmallMachine.diagnostic(1, timedOutSetup(List.of()))).isEmpty();
+  }
 }

@@ -152,4 +152,14 @@ final class TimeoutsTest {
 
     assertThat(verdict()).isEqualTo(expected);
   }
+
+  @Test
+  void an_answered_final_read_does_not_excuse_a_load_without_any_reply() {
+    run.events.fault(10, "pause", true, "", "n0").succeeded(7_000, 1, "n1", "read", "null", "2");
+    run.inFinalRound(1);
+    assertThat(verdict()).isEqualTo("VALID");
+
+    run.events.history().removeFirst();
+    assertThat(verdict()).isEqualTo("UNKNOWN");
+  }
 }
