@@ -15,6 +15,7 @@ import glomers.core.node.KeyValueStore.Outcome;
 import glomers.core.node.KeyValueStore.Outcome.Known;
 import glomers.core.node.KeyValueStore.Outcome.Unknown;
 import glomers.core.testing.ForwardingContext;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DecimalNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
@@ -147,5 +149,32 @@ final class KeyValueStoreTest {
     store.compareAndSet("sum", Optional.of(0L), 1L, result -> outcome = result);
     network.answer(error);
     assertThat(outcome).isEqualTo(new Unknown<>(error));
+  }
+
+  @Test
+  void a_compare_and_set_that_expects_a_value_never_creates_the_key() {
+    store.compareAndSet("sum", Optional.of(7L), 8L, result -> outcome = result);
+    network.answer(new ErrorReply(ErrorCode.KEY_DOES_NOT_EXIST, "not found"));
+
+    assertThat(outcome).isEqualTo(new Known<>(false));
+    assertThat(network.request).isInstanceOf(CompareAndSet.class);
+  }
+
+  @Test
+  void a_compare_and_set_that_has_created_the_key_does_not_write_it_again() {
+    store.compareAndSet("sum", Optional.empty(), 1L, result -> outcome = result);
+    network.answer(new CompareAndSetOk());
+
+    assertThat(outcome).isEqualTo(new Known<>(true));
+  }
+
+  @Test
+  void a_json_value_is_sent_unchanged() {
+    JsonNode value = DecimalNode.valueOf(new BigDecimal("1.10"));
+
+    new KeyValueStore<>(network, KeyValueStore.SEQUENTIAL, JsonNode.class, Duration.ofSeconds(1))
+        .write("sum", value, _ -> {});
+
+    assertThat(((Write) network.request).value()).isSameAs(value);
   }
 }

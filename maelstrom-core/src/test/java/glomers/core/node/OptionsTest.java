@@ -67,4 +67,10 @@ class OptionsTest {
     assertThatThrownBy(() -> new Tunable.Choice("--step", List.of()))
         .hasMessage("--step needs at least one value to choose from");
   }
+
+  @Test
+  void a_count_may_be_the_largest_int() {
+    assertThat(Options.parse(List.of("--size", "2147483647")).count("--size", 1, 1))
+        .isEqualTo(Integer.MAX_VALUE);
+  }
 }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.Request;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
@@ -164,5 +165,25 @@ final class MissingKeysTest {
   void a_handler_that_fails_on_a_complete_message_ends_the_node(String keys) {
     assertThatThrownBy(() -> run(false, keys, MissingKeysTest::fail))
         .isInstanceOf(NodeFailure.class);
+  }
+
+  @JsonTypeName("count")
+  static final class Count implements Request {
+    public List<Integer> values;
+  }
+
+  @Test
+  void a_handler_that_fails_on_an_incomplete_request_of_a_node_replies_with_an_error() {
+    var program = NodeProgram.of(Count.class, _ -> request -> request.body().values.clear());
+    String input =
+        """
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}
+        {"src":"n1","dest":"n0","body":{"type":"count","msg_id":2}}
+        """;
+    var in = new ByteArrayInputStream(input.getBytes(UTF_8));
+
+    new StdioRuntime(program, List.of(), in, output, new PrintStream(log, true, UTF_8)).run();
+
+    assertThat(output.toString(UTF_8)).contains("\"code\":13", "'values' is missing");
   }
 }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import glomers.core.message.EchoVerbs;
+import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
+import glomers.core.node.Tunable;
+import glomers.core.testing.NodeDriver;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the bench gets the program that a main method starts, with all its declarations. */
@@ -51,5 +55,43 @@ final class NodesTest {
         arguments -> IntStream.range(0, count).forEach(_ -> Nodes.run(arguments, PLAIN));
 
     assertThatIllegalArgumentException().isThrownBy(() -> Nodes.programOf(main));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--step first, true", "--step former, true", "--step last, false", "--size 1, false"})
+  void a_step_is_selected_by_any_of_its_names_and_the_last_is_the_default(
+      String commandLine, boolean isFirst) {
+    NodeProgram<?, ?> started = Nodes.programOf(NodesTest::runSteps, commandLine.split(" "));
+
+    assertThat(started.hasStrictMessages()).isEqualTo(isFirst);
+    assertThat(started.steps()).containsExactly("first", "last");
+    assertThat(new NodeDriver(started, "n0", 1, "--step", "first").as(Node.class)).isNotNull();
+  }
+
+  @Test
+  void an_unknown_step_is_rejected() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Nodes.programOf(NodesTest::runSteps, "--step", "other"));
+  }
+
+  private static void runSteps(String[] arguments) {
+    Nodes.run(arguments, Step.strict("first", PLAIN).formerly("former"), new Step("last", PLAIN));
+  }
+
+  @Test
+  void a_class_that_declares_nothing_has_the_defaults() {
+    var program = new StdioRuntimeTest.EchoProgram();
+
+    assertThat(program.hasStrictMessages()).isFalse();
+    assertThat(program.promises(Options.parse(List.of()))).isEqualTo(Promises.DEFAULTS);
+  }
+
+  @Test
+  void a_tunable_option_needs_at_least_one_valid_value() {
+    assertThat(new Tunable.Number("--size", 0, 0).max()).isZero();
+    assertThat(new Tunable.Choice("--mode", List.of("fast")).values()).containsExactly("fast");
+    assertThatIllegalArgumentException().isThrownBy(() -> new Tunable.Number("--size", -1, 0));
+    assertThatIllegalArgumentException().isThrownBy(() -> new Tunable.Number("--size", 1, 0));
+    assertThatIllegalArgumentException().isThrownBy(() -> new Tunable.Choice("--mode", List.of()));
   }
 }

@@ -28,6 +28,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,6 +53,10 @@ final class RequestRulesTest {
   @JsonTypeName("done")
   record Done() implements Reply {}
 
+  /** Jackson can write this message, but cannot choose a class for its field. */
+  @JsonTypeName("unreadable")
+  record Unreadable(Iterator<String> values) implements PeerMessage {}
+
   private static final Init INIT = new Init("n0", List.of("n0", "n1"));
   private static final Done DONE = new Done();
   private static final RequestFailed REFUSAL = new RequestFailed(ErrorCode.ABORT, "refused");
@@ -63,6 +69,7 @@ final class RequestRulesTest {
           Options.parse(List.of()),
           new RecordingPlatform());
   private Consumer<Message<?>> handler = _ -> {};
+  private boolean isNodeThread = true;
 
   @Test
   void a_second_init_keeps_the_node_and_does_not_run_early_requests_again() {
@@ -215,6 +222,15 @@ final class RequestRulesTest {
   }
 
   @Test
+  void a_retry_waits_for_a_random_time_between_half_and_all_of_its_backoff() {
+    RetryPolicy policy = RetryPolicy.forever(Duration.ofNanos(4), Duration.ofNanos(4));
+    RandomGenerator random = new SplittableRandom(1);
+
+    assertThat(IntStream.range(0, 100).mapToLong(_ -> policy.waitNanos(0, random)))
+        .containsOnly(2L, 3L, 4L);
+  }
+
+  @Test
   void a_call_with_a_single_attempt_is_never_resent() {
     var node =
         new NodeDriver(NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()), "n0", 2);
@@ -242,70 +258,6 @@ final class RequestRulesTest {
         .isEqualTo(RequestId.orRandom(numbered, context));
     assertThat(RequestId.orRandom(unnumbered, context))
         .isNotEqualTo(RequestId.orRandom(unnumbered, context));
-  }
-
-  private static Message<?> message(String src, long msgId, Body body) {
-    return new Message<>(src, "n0", body, OptionalLong.of(msgId), OptionalLong.empty());
-  }
-
-  private Message<?> deliver(String src, long msgId, Body body) {
-    Message<?> message = message(src, msgId, body);
-    host.receive(new Inbound.Delivered(message));
-    return message;
-  }
-
-  private void reply(Message<?> request) {
-    host.context().reply(request, DONE);
-  }
-
-  private List<Body> repliesTo(String dest) {
-    return sent.stream().filter(one -> one.dest().equals(dest)).<Body>map(Message::body).toList();
-  }
-
-  private final class RecordingNode implements Node<Ask, Ping> {
-    @Override
-    public void onRequest(Message<Ask> request) {
-      handled.add(request);
-      handler.accept(request);
-    }
-
-    @Override
-    public void onPeerMessage(Message<Ping> message) {
-      handled.add(message);
-      handler.accept(message);
-    }
-
-    @Override
-    public Optional<String> waitsFor() {
-      return Optional.of("a ping");
-    }
-  }
-
-  private final class RecordingPlatform implements Platform {
-    private final RandomGenerator random = new SplittableRandom(1);
-
-    @Override
-    public long nanoTime() {
-      return 0;
-    }
-
-    @Override
-    public long wallClockMillis() {
-      return 0;
-    }
-
-    @Override
-    public RandomGenerator random() {
-      return random;
-    }
-
-    @Override
-    public void transmit(Message<?> message) {
-      sent.add(message);
-    }
-
-    @Override
-    public void log(String line) {}
   }
 
   @Test
@@ -446,5 +398,169 @@ final class RequestRulesTest {
     new CallResult.Answered<>(DONE).ifAnswered(replies::add);
 
     assertThat(replies).containsExactly(DONE);
+  }
+
+  @Test
+  void another_thread_can_neither_send_nor_change_timers() {
+    deliver("c0", 1, INIT);
+    Context context = host.context();
+    Context.Timer timer = context.after(Duration.ZERO, () -> {});
+    Message<?> request = deliver("c1", 1, new Ask());
+    RetryPolicy once = RetryPolicy.once(Duration.ofSeconds(1));
+    isNodeThread = false;
+
+    List<Runnable> uses =
+        List.of(
+            () -> reply(request),
+            () -> context.send("n1", new Ping()),
+            () -> context.call("n1", new Ping(), Done.class, once, _ -> {}),
+            () -> context.after(Duration.ZERO, () -> {}),
+            timer::cancel);
+
+    assertThat(uses)
+        .allSatisfy(use -> assertThatThrownBy(use::run).hasMessageContaining("another thread"));
+    assertThat(sent).map(Message::dest).containsExactly("c0");
+  }
+
+  @Test
+  void only_a_message_to_a_node_must_be_readable() {
+    deliver("c0", 1, INIT);
+    Body body = new Unreadable(Collections.emptyIterator());
+
+    host.context().send("lin-kv", body);
+
+    assertThat(sent.getLast().body()).isSameAs(body);
+    assertThatThrownBy(() -> host.context().send("n1", body))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void a_failing_timer_of_an_answered_request_fails_the_waiting_retry() {
+    deliver("c0", 1, INIT);
+    handler =
+        request -> {
+          reply(request);
+          host.context()
+              .after(
+                  Duration.ZERO,
+                  () -> {
+                    throw REFUSAL;
+                  });
+        };
+    deliver("c1", 1, new Ask());
+    handler = _ -> {};
+    deliver("c1", 1, new Ask());
+
+    host.runTimers();
+
+    assertThat(repliesTo("c1")).containsExactly(DONE, REFUSAL.toReply());
+  }
+
+  @Test
+  void a_bug_in_the_handler_of_a_retry_gets_an_error_although_the_first_delivery_was_answered() {
+    deliver("c0", 1, INIT);
+    deliver("c1", 1, new Ask());
+    handler = this::reply;
+    deliver("c1", 1, new Ask());
+    handler =
+        _ -> {
+          throw new IllegalStateException("bug");
+        };
+
+    deliver("c1", 1, new Ask());
+
+    assertThat(repliesTo("c1")).hasSize(2).last().isInstanceOf(ErrorReply.class);
+  }
+
+  @Test
+  void requests_whose_ids_have_the_same_hash_get_their_own_replies() {
+    deliver("c0", 1, INIT);
+    // The empty name has the hash 0, and the hash of a long combines its two halves.
+    deliver("", 1, new Ask());
+
+    reply(deliver("", 1L << 32, new Ask()));
+
+    assertThat(sent.getLast().inReplyTo()).hasValue(1L << 32);
+  }
+
+  @Test
+  void a_request_of_another_node_can_be_answered_after_any_number_of_replies() {
+    deliver("c0", 1, INIT);
+
+    for (int msgId = 0; msgId < 40; msgId++) {
+      reply(deliver("c1", msgId, new Ask()));
+      reply(message("c2", msgId, new Ask()));
+    }
+
+    assertThat(repliesTo("c2")).hasSize(40);
+  }
+
+  private static Message<?> message(String src, long msgId, Body body) {
+    return new Message<>(src, "n0", body, OptionalLong.of(msgId), OptionalLong.empty());
+  }
+
+  private Message<?> deliver(String src, long msgId, Body body) {
+    Message<?> message = message(src, msgId, body);
+    host.receive(new Inbound.Delivered(message));
+    return message;
+  }
+
+  private void reply(Message<?> request) {
+    host.context().reply(request, DONE);
+  }
+
+  private List<Body> repliesTo(String dest) {
+    return sent.stream().filter(one -> one.dest().equals(dest)).<Body>map(Message::body).toList();
+  }
+
+  private final class RecordingNode implements Node<Ask, Ping> {
+    @Override
+    public void onRequest(Message<Ask> request) {
+      handled.add(request);
+      handler.accept(request);
+    }
+
+    @Override
+    public void onPeerMessage(Message<Ping> message) {
+      handled.add(message);
+      handler.accept(message);
+    }
+
+    @Override
+    public Optional<String> waitsFor() {
+      return Optional.of("a ping");
+    }
+  }
+
+  private final class RecordingPlatform implements Platform {
+    private final RandomGenerator random = new SplittableRandom(1);
+
+    @Override
+    public long nanoTime() {
+      return 0;
+    }
+
+    @Override
+    public long wallClockMillis() {
+      return 0;
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return random;
+    }
+
+    @Override
+    public void transmit(Message<?> message) {
+      sent.add(message);
+    }
+
+    @Override
+    public boolean isNodeThread() {
+      return isNodeThread;
+    }
+
+    @Override
+    public void log(String line) {}
   }
 }

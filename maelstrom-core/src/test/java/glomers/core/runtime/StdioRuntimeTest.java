@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.NullNode;
 
 class StdioRuntimeTest {
 
@@ -84,7 +86,6 @@ class StdioRuntimeTest {
     }
   }
 
-  @Tag("integration")
   @Test
   void timers_keep_firing_after_the_input_has_ended_until_every_request_has_its_reply() {
     var program =
@@ -393,5 +394,63 @@ class StdioRuntimeTest {
     assertThat(logOf(new EchoProgram(), INIT + stray + stray.replace("c1", "lin-kv")))
         .containsExactly(
             "a message from c1 gets no reply, because in_reply_to marks it as a reply");
+  }
+
+  @Test
+  void a_response_before_init_is_ignored() {
+    String stray = echo(1).replace("msg_id", "in_reply_to");
+
+    assertThat(run((stray + INIT + echo(2)).getBytes(StandardCharsets.UTF_8)))
+        .hasSize(2)
+        .endsWith(reply(2));
+  }
+
+  /** This test waits until the startup gate opens by itself. */
+  @Tag("integration")
+  @Test
+  void a_node_that_gets_no_input_after_init_still_sends_its_messages() throws Exception {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            context -> {
+              context.send("lin-kv", new EchoOk(NullNode.getInstance()));
+              return _ -> {};
+            });
+    var toNode = new PipedOutputStream();
+    var fromNode = new PipedInputStream();
+    var runtime =
+        new StdioRuntime(
+            program,
+            List.of(),
+            new PipedInputStream(toNode),
+            new PipedOutputStream(fromNode),
+            new PrintStream(OutputStream.nullOutputStream()));
+    Thread node = Thread.ofVirtual().start(runtime::run);
+    try (toNode) {
+      toNode.write(INIT.getBytes(StandardCharsets.UTF_8));
+      toNode.flush();
+      Scanner lines = new Scanner(fromNode, StandardCharsets.UTF_8);
+
+      assertThat(lines.nextLine()).contains("init_ok");
+      assertThat(lines.nextLine()).contains("lin-kv");
+    }
+    node.join();
+  }
+
+  @Test
+  void a_node_gets_the_real_wall_clock_and_may_use_its_context_on_one_thread_only() {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            context -> {
+              assertThat(context.wallClockMillis()).isPositive();
+              return request -> {
+                Runnable reply = () -> context.reply(request, new EchoOk(NullNode.getInstance()));
+                CompletableFuture.runAsync(reply, Thread.ofPlatform()::start).join();
+              };
+            });
+
+    assertThat(logOf(program, INIT + echo(1)))
+        .anyMatch(line -> line.contains("context.reply was called from another thread"));
   }
 }
