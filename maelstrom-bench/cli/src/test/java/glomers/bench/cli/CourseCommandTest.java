@@ -585,6 +585,7 @@ final class CourseCommandTest {
     Files.writeString(repository.resolve("handlers.py"), "REPLIES = 'generate_ok', 'txn_ok'");
 
     assertThat(run("all --simulate").out())
+        .contains("Found no solution of 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c.")
         .containsPattern("\nSkipped 2, 6a, 6b, 6c, .* name it: .* 2 -C ");
   }
 }

@@ -208,19 +208,20 @@ final class SolutionCheck {
     var table = new TablePrinter(session);
     solved.forEach((challenge, choices) ->
         choices.forEach(choice -> addRow(table, challenge, choice, choices.size() > 1)));
+    List<String> skipped =
+        unsolved.stream().filter(id -> !project.findNamed(id, command.path()).isEmpty()).toList();
+    unsolved.removeAll(skipped);
     boolean areAllValid = table.printTable(unsolved, secondsSince(startNanos));
-    printSkipped(unsolved);
+    printSkipped(skipped);
     return areAllValid && project.problems().isEmpty() ? 0 : 1;
   }
 
   /** Names the challenges that may be solved in a library, which may also only define messages. */
-  private void printSkipped(List<String> unsolved) {
-    List<String> skipped =
-        unsolved.stream().filter(id -> !project.findNamed(id, command.path()).isEmpty()).toList();
+  private void printSkipped(List<String> skipped) {
     if (!skipped.isEmpty()) {
       terminal.println(
           format(
-              "Skipped %s, whose messages appear only in imported code. If you have solved a challenge there, name it: %s",
+              "Skipped %s, whose messages only imported files mention. If you have solved a challenge there, name it: %s",
               String.join(", ", skipped), command.commandWith(skipped.getFirst())));
     }
   }
