@@ -248,15 +248,11 @@ final class PrintedCommandsTest {
   }
 
   @Test
-  void a_message_storm_is_checked_with_processes() throws IOException {
-    String loops =
-        "printf '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{\"type\":\"again\",\"msg_id\":1}}\\n'; [ $src != n0 ] || continue";
-    assertThat(
-            paste(
-                    run("1 --time-limit 1 --no-quick --no-shrink --deep --time 1", node(loops)),
-                    "  next ")
-                .out())
-        .contains("as processes in");
+  void a_program_that_cannot_be_simulated_is_checked_with_processes() throws IOException {
+    // The bench does not simulate the system call that reads an I/O priority.
+    BenchCli refused = run("1 --time-limit 1 --no-quick --deep --time 1", node("ionice >&2"));
+
+    assertThat(paste(refused, "as processes instead, run:").out()).contains("as processes in");
   }
 
   @Test
