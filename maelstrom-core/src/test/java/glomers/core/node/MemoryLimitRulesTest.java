@@ -179,6 +179,7 @@ final class MemoryLimitRulesTest {
         .call(sender, new Copy(0), GrowOk.class, ONCE, _ -> state.bytes = LIMIT_BYTES / 2);
     node.receiveReply(sender, OK);
 
+    assertThat(state.bytes).isEqualTo(LIMIT_BYTES / 2);
     assertThat(node.ask(new Grow(1)).equals(OK)).isEqualTo(hasRoom);
   }
 
@@ -250,5 +251,37 @@ final class MemoryLimitRulesTest {
   @Test
   void the_limit_reports_what_its_node_waits_for() {
     assertThat(oneOf(1).isWaiting()).isTrue();
+  }
+
+  @Test
+  void by_default_a_node_has_no_share_and_accepts_every_peer_message() {
+    NodeDriver node =
+        new NodeDriver(
+            NodeProgram.of(
+                Grow.class,
+                Copy.class,
+                MemoryLimit.<Grow, Copy, Sized>around(
+                    (context, _) -> new Sized(context), PlainMeter::new)),
+            "n0",
+            4,
+            "--max-memory-mib",
+            "1");
+    node.ask(new Grow(LIMIT_BYTES - 1));
+
+    assertThat(node.ask(new Grow(1))).isEqualTo(OK);
+    node.receive("n1", new Copy(1));
+    assertThat(node.as(Sized.class).bytes).isEqualTo(LIMIT_BYTES + 1);
+  }
+
+  private record PlainMeter(Sized node) implements MemoryLimit.Meter<Grow> {
+    @Override
+    public long heapBytes() {
+      return node.heapBytes();
+    }
+
+    @Override
+    public OptionalLong growthBytes(Grow request) {
+      return node.growthBytes(request);
+    }
   }
 }

@@ -354,8 +354,21 @@ final class RequestRulesTest {
   }
 
   @Test
+  void only_a_request_is_limited_to_one_reply() {
+    deliver("c0", 1, INIT);
+    Message<?> request = deliver("c1", 1, new Ask());
+    Message<?> call = deliver("n1", 1, new Ping());
+
+    List.of(request, call, request, call).forEach(this::reply);
+
+    assertThat(repliesTo("c1")).containsExactly(DONE);
+    assertThat(repliesTo("n1")).containsExactly(DONE, DONE);
+  }
+
+  @Test
   void a_bug_in_the_handler_of_a_peer_message_ends_the_node() {
     deliver("c0", 1, INIT);
+    deliver("c1", 1, new Ask());
     handler =
         _ -> {
           throw new IllegalStateException("bug");

@@ -170,8 +170,10 @@ final class GeneralRulesTest {
     assertThat(findings(new EchoChecker().check(history))).isEqualTo(ofEcho);
     assertThat(findings(new ExceptionChecker(Map.of(node, error), true, false).check(history)))
         .isEqualTo(ofExceptions);
-    assertThat(findings(new ExceptionChecker(Map.of(node, error), true, true).check(history)))
-        .isEqualTo("valid");
+    Verdict lenient = new ExceptionChecker(Map.of(node, error), true, true).check(history);
+    assertThat(findings(lenient)).isEqualTo("valid");
+    assertThat(lenient.warnings().containsKey("exception"))
+        .isEqualTo(!ofExceptions.equals("valid"));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package glomers.bench.checker.kafka;
 import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -158,5 +159,17 @@ final class LogRulesTest {
 
     assertThat(check(sends + "2-3 p2 poll k@0 -> k:1=b,0=a; 4-5 p3 poll k@0 -> k:0=a"))
         .isEqualTo("int-nonmonotonic-poll poll-skip*");
+  }
+
+  @Test
+  void null_for_an_empty_list_is_only_a_warning() {
+    List<Operation> history = HistoryText.parse("0-1 p1 poll k@0 -> k:");
+    assertThat(new KafkaChecker().check(history).warnings()).isEmpty();
+    ((ObjectNode) history.getFirst().output()).putObject("msgs").putNull("k");
+
+    Verdict verdict = new KafkaChecker().check(history);
+
+    assertThat(findings(verdict)).isEqualTo("valid");
+    assertThat(verdict.warnings()).containsOnlyKeys("null-for-list");
   }
 }

@@ -149,6 +149,12 @@ final class RegisterRulesTest {
   }
 
   @Test
+  void an_earlier_write_of_another_value_does_not_explain_a_future_read() {
+    assertThat(check("read-uncommitted", Deaths.NONE, "a: w x 1, r x 2, w x 2"))
+        .isEqualTo("future-read* internal*");
+  }
+
+  @Test
   void a_checker_needs_a_model() {
     assertThatIllegalArgumentException().isThrownBy(() -> new TxnChecker(List.of()));
   }
