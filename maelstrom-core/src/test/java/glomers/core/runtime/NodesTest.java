@@ -65,6 +65,12 @@ final class NodesTest {
 
     assertThat(started.hasStrictMessages()).isEqualTo(isFirst);
     assertThat(started.steps()).containsExactly("first", "last");
+  }
+
+  @Test
+  void the_node_of_a_step_accepts_the_option_that_selected_it() {
+    NodeProgram<?, ?> started = Nodes.programOf(NodesTest::runSteps, "--step", "first");
+
     assertThat(new NodeDriver(started, "n0", 1, "--step", "first").as(Node.class)).isNotNull();
   }
 

@@ -470,7 +470,7 @@ final class RequestRulesTest {
   }
 
   @Test
-  void a_bug_in_the_handler_of_a_retry_gets_an_error_although_the_first_delivery_was_answered() {
+  void a_bug_in_the_handler_of_a_retry_gets_an_error_although_an_earlier_delivery_was_answered() {
     deliver("c0", 1, INIT);
     deliver("c1", 1, new Ask());
     handler = this::reply;
@@ -497,7 +497,7 @@ final class RequestRulesTest {
   }
 
   @Test
-  void a_request_of_another_node_can_be_answered_after_any_number_of_replies() {
+  void a_request_that_another_node_received_can_be_answered_while_the_record_of_replies_grows() {
     deliver("c0", 1, INIT);
 
     for (int msgId = 0; msgId < 40; msgId++) {

@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,32 @@ class StdioRuntimeTest {
   }
 
   @Test
+  void a_reply_that_follows_a_chain_of_timers_is_sent_before_the_node_exits() {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            context ->
+                request -> {
+                  EchoOk ok = new EchoOk(((Echo) request.body()).echo());
+                  afterTimers(context, 200, () -> context.reply(request, ok));
+                  context.after(Duration.ofDays(1), () -> {});
+                });
+    var in = new ByteArrayInputStream((INIT + echo(1)).getBytes(StandardCharsets.UTF_8));
+    var out = new ByteArrayOutputStream();
+
+    new StdioRuntime(program, List.of(), in, out, new PrintStream(OutputStream.nullOutputStream()))
+        .run();
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines().skip(1)).containsExactly(reply(1));
+  }
+
+  private static void afterTimers(Context context, int count, Runnable action) {
+    context.after(
+        Duration.ofNanos(1), count == 1 ? action : () -> afterTimers(context, count - 1, action));
+  }
+
+  @Test
+  @Tag("integration")
   void timers_keep_firing_after_the_input_has_ended_until_every_request_has_its_reply() {
     var program =
         NodeProgram.of(
@@ -438,19 +465,35 @@ class StdioRuntimeTest {
   }
 
   @Test
-  void a_node_gets_the_real_wall_clock_and_may_use_its_context_on_one_thread_only() {
+  void a_node_may_use_its_context_on_one_thread_only() {
     var program =
         NodeProgram.of(
             Request.class,
-            context -> {
-              assertThat(context.wallClockMillis()).isPositive();
-              return request -> {
-                Runnable reply = () -> context.reply(request, new EchoOk(NullNode.getInstance()));
-                CompletableFuture.runAsync(reply, Thread.ofPlatform()::start).join();
-              };
-            });
+            context ->
+                request -> {
+                  Runnable reply = () -> context.reply(request, new EchoOk(NullNode.getInstance()));
+                  CompletableFuture.runAsync(reply, Thread.ofPlatform()::start).join();
+                });
 
     assertThat(logOf(program, INIT + echo(1)))
         .anyMatch(line -> line.contains("context.reply was called from another thread"));
+  }
+
+  @Test
+  void a_node_gets_the_real_wall_clock() {
+    var seenMillis = new AtomicLong();
+    long startMillis = System.currentTimeMillis();
+
+    logOf(
+        NodeProgram.of(
+            Request.class,
+            context ->
+                request -> {
+                  seenMillis.set(context.wallClockMillis());
+                  context.reply(request, new EchoOk(NullNode.getInstance()));
+                }),
+        INIT + echo(1));
+
+    assertThat(seenMillis).hasValueBetween(startMillis, System.currentTimeMillis());
   }
 }

@@ -250,6 +250,7 @@ final class PrintedCommandsTest {
   @Test
   void a_program_that_cannot_be_simulated_is_checked_with_processes() throws IOException {
     // The bench does not simulate the system call that reads an I/O priority.
+    HostTools.assumeInstalled("ionice");
     BenchCli refused = run("1 --time-limit 1 --no-quick --deep --time 1", node("ionice >&2"));
 
     assertThat(paste(refused, "as processes instead, run:").out()).contains("as processes in");

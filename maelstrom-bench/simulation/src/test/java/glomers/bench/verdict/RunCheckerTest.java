@@ -450,9 +450,11 @@ final class RunCheckerTest {
 
     RunVerdict verdict = RunChecker.check(run.build("txn-rw-register", ALL_RULES));
 
+    // The record has 6 messages, and only its first operation counts.
     assertThat(verdict.metrics().messagesPerOperation()).hasValue(6);
   }
 
+  /** The invented value 7 breaks only a stricter rule, which this search does not apply. */
   @ParameterizedTest
   @CsvSource({"[], 0.1", "[7], 0.1", "[], 0.99"})
   void a_search_tolerates_a_run_with_nothing_to_check_whatever_the_load(

@@ -52,7 +52,7 @@ final class ListRulesTest {
           # An aborted append is on no cycle, but one of unknown outcome counts once it was read.
           read-uncommitted   | valid      | +x1 +y2 fails; +x2 +y1; x12 y12
           read-uncommitted   | G0         | +x1 +y2 unknown; +x2 +y1; +x3 +y3; x123 y123
-          # Read skew is no lost update.
+          # Read skew is not a lost update.
           cursor-stability   | valid      | +x1 +y1; x1 y
           """)
   void a_history_has_exactly_the_findings_of_its_model(
