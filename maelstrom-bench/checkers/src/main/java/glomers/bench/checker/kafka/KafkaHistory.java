@@ -97,7 +97,7 @@ final class KafkaHistory {
         for (JsonNode pair : messages.path(asked.getKey())) {
           next = Math.max(next, pair.get(0).longValue() + 1);
         }
-        // The final polls reread the whole log, so their positions are no measure of lag.
+        // The final polls reread the whole log, so their positions do not measure lag.
         if (!poll.isFinal()) {
           log.positions.add(new Position(next, poll.invokedNanos()));
         }

@@ -221,7 +221,7 @@ final class SolutionCheck {
     if (!skipped.isEmpty()) {
       terminal.println(
           format(
-              "Skipped %s, whose messages only imported files mention. If you have solved a challenge there, name it: %s",
+              "Skipped %s, whose messages appear only in imported files. If you have solved a challenge there, name it: %s",
               String.join(", ", skipped), command.commandWith(skipped.getFirst())));
     }
   }
