@@ -1,7 +1,9 @@
 package glomers.core.runtime;
 
+import glomers.core.message.Body;
 import glomers.core.message.HeapSize;
 import glomers.core.message.Message;
+import glomers.core.message.WireSize;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.BodyMeter;
 import glomers.core.runtime.wire.Inbound;
@@ -43,11 +45,20 @@ final class EarlyInput {
             .map(slice -> Arrays.copyOfRange(slice.array(), slice.position(), slice.limit()));
     long bodyBytes =
         line.map(json -> json.length + BodyMeter.measure(json).heapBytes())
-            .orElseGet(() -> BodyMeter.measure(message.body(), bodies).heapBytes());
+            .orElseGet(() -> heapBytesOf(message.body(), bodies));
     var copy = new Inbound.Delivered(message, line.map(ByteBuffer::wrap));
     return offer(
         bodyBytes + HeapSize.of(message.src()) + HeapSize.of(message.dest()),
         () -> handler.accept(copy));
+  }
+
+  /** Measures a body by encoding it, which runs the program's accessors outside of any handler. */
+  private static long heapBytesOf(Body body, BodyFormat bodies) {
+    try {
+      return BodyMeter.measure(body, bodies).heapBytes();
+    } catch (RuntimeException _) {
+      return WireSize.MAX_REQUEST_BYTES; // the handler may never call the accessor that failed
+    }
   }
 
   /** Queues the error reply to a line, if there is room. */

@@ -57,6 +57,13 @@ final class RequestRulesTest {
   @JsonTypeName("unreadable")
   record Unreadable(Iterator<String> values) implements PeerMessage {}
 
+  @JsonTypeName("divide")
+  record Divide(long dividend, long divisor) implements Request {
+    public long getQuotient() {
+      return dividend / divisor;
+    }
+  }
+
   private static final Init INIT = new Init("n0", List.of("n0", "n1"));
   private static final Done DONE = new Done();
   private static final RequestFailed REFUSAL = new RequestFailed(ErrorCode.ABORT, "refused");
@@ -83,6 +90,18 @@ final class RequestRulesTest {
     assertThat(handled).containsExactly(first, second);
     assertThat(host.node()).containsSame(node);
     assertThat(repliesTo("c0")).containsExactly(new InitOk(), new InitOk());
+  }
+
+  @Test
+  void a_request_before_init_is_handled_even_if_it_cannot_be_encoded_again() {
+    var program = NodeProgram.of(Divide.class, Ping.class, _ -> handled::add);
+    var divider = new NodeHost(program, Options.parse(List.of()), new RecordingPlatform());
+    Message<?> request = message("c1", 1, new Divide(1, 0));
+
+    divider.receive(new Inbound.Delivered(request));
+    divider.receive(new Inbound.Delivered(message("c0", 1, INIT)));
+
+    assertThat(handled).containsExactly(request);
   }
 
   @Test
