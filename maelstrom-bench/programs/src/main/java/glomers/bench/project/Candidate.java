@@ -91,12 +91,16 @@ record Candidate(
     topics.addAll(handled);
     String own = lowerCaseCode(program.sources());
     program.importedSources().stream()
-        .filter(file ->
-            label.isEmpty() || own.contains(Imports.moduleName(file).toLowerCase(Locale.ROOT)))
+        .filter(file -> label.isEmpty() || namesModule(own, file))
         .map(file -> topicsIn(lowerCaseCode(List.of(file)), Topic::isHandledBy))
         .filter(ofFile -> ofFile.size() == 1)
         .forEach(topics::addAll);
     return new Candidate(program, label, topics, received, speaksProtocol, isRetired);
+  }
+
+  private static boolean namesModule(String lowerCaseCode, Path file) {
+    String name = Pattern.quote(Imports.moduleName(file).toLowerCase(Locale.ROOT));
+    return Pattern.compile("(?<!\\w)" + name + "(?!\\w)").matcher(lowerCaseCode).find();
   }
 
   /** Returns whether the program's library mentions the messages of a challenge. */

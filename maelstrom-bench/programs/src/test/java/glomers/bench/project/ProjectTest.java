@@ -559,6 +559,17 @@ final class ProjectTest {
   }
 
   @Test
+  void a_longer_identifier_does_not_name_a_module() {
+    repository.write(
+        "echo.py", "#!/usr/bin/env python3\nimport library\ntype = 'echo_ok'\nnode_ids = []");
+    repository.write("library.py", "import ids");
+    repository.write("ids.py", "REPLY = 'generate_ok'");
+
+    assertThat(repository.find("1")).containsExactly("./echo.py");
+    assertThat(repository.find("2")).isEmpty();
+  }
+
+  @Test
   void a_rust_program_imports_only_the_modules_that_are_declared() {
     repository.write("src/bin/node.rs", "#[path = \"../other.rs\"] mod renamed;");
     repository.write("src/lib.rs", "pub mod handlers; // mod draft;");
