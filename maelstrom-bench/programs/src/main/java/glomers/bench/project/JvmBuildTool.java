@@ -174,7 +174,8 @@ enum JvmBuildTool {
   private static boolean isLoggingBackend(String file) {
     try (var jar = new ZipFile(file)) {
       return jar.getEntry("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") != null
-          || jar.getEntry("org/slf4j/impl/StaticLoggerBinder.class") != null;
+          || jar.getEntry("org/slf4j/impl/StaticLoggerBinder.class") != null
+          || jar.getEntry("META-INF/services/org.apache.logging.log4j.spi.Provider") != null;
     } catch (IOException _) {
       return false; // a directory of classes
     }

@@ -42,7 +42,8 @@ final class JvmBuildToolTest {
   @ValueSource(
       strings = {
         "META-INF/services/org.slf4j.spi.SLF4JServiceProvider",
-        "org/slf4j/impl/StaticLoggerBinder.class"
+        "org/slf4j/impl/StaticLoggerBinder.class",
+        "META-INF/services/org.apache.logging.log4j.spi.Provider"
       })
   void a_logging_backend_is_left_out_if_it_is_only_provided(String entry, @TempDir Path directory)
       throws IOException {
