@@ -2,6 +2,7 @@ package glomers.bench.verdict;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.recording.RunRecord;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class Timeouts {
    * dropped a message.
    */
   private static boolean mayBeDueToFault(Operation request, RunRecord run) {
-    if (overlapsDrops(request, run)) {
+    if (hasDropsWithoutEvents(run) && overlapsDrops(request, run)) {
       return true;
     }
     Set<List<String>> inEffect = new HashSet<>();
@@ -72,7 +73,13 @@ final class Timeouts {
     return !inEffect.isEmpty();
   }
 
-  /** Covers random loss and adaptive partitions, whose replays have no fault events. */
+  /** Recognizes random loss and adaptive partitions, whose replays have no fault events. */
+  private static boolean hasDropsWithoutEvents(RunRecord run) {
+    return run.network().missedCount(Fate.LOST) > 0
+        || run.options().adversity().isAdaptive()
+        || run.faults().stream().noneMatch(FaultEvent::isPartition);
+  }
+
   private static boolean overlapsDrops(Operation request, RunRecord run) {
     long beganNanos = run.timing().beganNanos();
     return run.network()

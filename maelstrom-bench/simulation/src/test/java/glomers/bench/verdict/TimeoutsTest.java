@@ -58,6 +58,18 @@ final class TimeoutsTest {
     assertThat(verdict()).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"CUT, UNKNOWN", "LOST, VALID"})
+  void between_two_partitions_only_random_loss_excuses_a_timeout(Fate fate, String expected) {
+    for (int start : List.of(10, 8_000)) {
+      run.events.fault(start, "partition", true, "", "n0");
+      run.events.fault(start + 2, "partition", false, "", "n0");
+    }
+    run.dropped(fate, 10, 8_000);
+
+    assertThat(verdict()).isEqualTo(expected);
+  }
+
   @Test
   void the_restart_of_one_node_does_not_end_the_fault_of_another() {
     run.events
