@@ -22,8 +22,7 @@ public final class MetricLines {
     }
     RunMetrics metrics = verdict.metrics();
     List<String> lines = new ArrayList<>();
-    // An imported history has no messages.
-    if (record.network().all().sendCount() > 0 && metrics.messagesPerOperation().isPresent()) {
+    if (metrics.messagesPerOperation().isPresent()) {
       String bytes = Metric.BYTES.text(metrics);
       lines.add(
           format(

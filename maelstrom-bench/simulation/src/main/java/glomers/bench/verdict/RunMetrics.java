@@ -31,15 +31,22 @@ public record RunMetrics(
 
   /** Extracts the metrics from results in the format of {@code results.json}. */
   public static RunMetrics of(boolean isValid, Map<?, ?> results) {
+    // An imported history has no messages, and an aborted run may have no operations.
+    Map<?, ?> traffic = isZero(results, "net", "all", "send-count") ? Map.of() : results;
+    Map<?, ?> outcomes = isZero(results, "stats", "count") ? Map.of() : results;
     return new RunMetrics(
         isValid,
-        number(results, "net", "servers", "msgs-per-op"),
-        number(results, "net", "servers", "bytes-per-op"),
+        number(traffic, "net", "servers", "msgs-per-op"),
+        number(traffic, "net", "servers", "bytes-per-op"),
         number(results, "workload", "stable-latencies", "0.5"),
         number(results, "workload", "stable-latencies", "1"),
         number(results, "performance", "latency-millis", "0.5"),
         number(results, "performance", "latency-millis", "1"),
-        number(results, "availability", "ok-fraction"));
+        number(outcomes, "availability", "ok-fraction"));
+  }
+
+  private static boolean isZero(Map<?, ?> results, String... path) {
+    return number(results, path).equals(OptionalDouble.of(0));
   }
 
   static OptionalDouble number(Map<?, ?> results, String... path) {
