@@ -96,7 +96,7 @@ record LatencyData(List<String> quantiles, List<Row> rows, List<Plot> plots) {
               "Latency quantiles",
               "The successful operations are grouped in windows of "
                   + seconds
-                  + " s. For example, 95 % of a window's operations took no longer than the line “95 %” shows. With few operations, the upper lines coincide.",
+                  + " s. For example, 95 % of a window's operations took no longer than the line “95\u00a0%” shows. With few operations, the upper lines coincide.",
               true,
               seconds,
               windows(successful, seconds, Operation::invokedNanos, LatencyData::nanos)));

@@ -103,7 +103,7 @@ final class RunList {
     }
 
     String program() {
-      return setup.program().orElse("");
+      return setup.program().orElse("not recorded");
     }
 
     String faults() {
@@ -221,7 +221,7 @@ final class RunList {
     return PlainText.format(
         """
         <tr><td>%s</td><td class="program">%s</td><td><a href="/%s/%s/" title="%s">%s</a><small>%s</small></td><td class="verdict %s">%s</td>\
-        <td data-label="Nodes">%d</td><td data-label="Faults">%s<small>%s</small></td>%s</tr>
+        <td data-label="Nodes">%d</td><td data-label="Faults">%s%s</td>%s</tr>
         """,
         Html.escape(run.workload()),
         Html.keepOptionsWhole(Html.escape(run.program()).replace("/", "/<wbr>")),
@@ -234,7 +234,7 @@ final class RunList {
         verdict,
         run.nodeCount,
         Html.keepOptionsWhole(Html.escape(run.faults())),
-        Html.escape(run.setup.latency().orElse("")),
+        run.setup.latency().map(text -> "<small>" + Html.escape(text) + "</small>").orElse(""),
         Stream.of(Metric.values())
             .map(metric ->
                 PlainText.format(
