@@ -499,7 +499,8 @@ public final class RunChecker {
               node, error.object());
       case LATE -> {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
-        String advice = causeOfLateTimers().orElse("Reply within 5 s or not at all");
+        String advice =
+            causeOfLateTimers().orElse("Reply within 5 s minus --latency, or not at all");
         yield node
             + " answered "
             + error.object()
