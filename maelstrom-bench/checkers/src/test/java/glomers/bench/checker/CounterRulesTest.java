@@ -96,4 +96,14 @@ final class CounterRulesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CHECKER.check(ShortHistories.parse(history)));
   }
+
+  /** Too many separate ranges would leave a run undecided. */
+  @Test
+  void adjacent_sums_form_one_range() {
+    var sums = new ReachableSums(0);
+
+    sums.addPossible(1);
+
+    assertThat(sums.ranges()).containsExactly(List.of(0L, 1L));
+  }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -190,5 +191,28 @@ final class GeneralRulesTest {
   void only_acknowledged_ids_must_differ(String expected, String history) {
     assertThat(findings(new UniqueIdsChecker().check(ShortHistories.parse(history))))
         .isEqualTo(expected);
+  }
+
+  /** An overloaded machine excuses an anomaly, unless one of its operations has a wrong reply. */
+  @Test
+  void an_anomaly_names_only_the_operations_that_break_its_rule() {
+    List<Operation> history = ShortHistories.parse("n0 1; n0 2; n1 1; n0 +1 fails");
+    var availability = new AvailabilityChecker(OptionalDouble.of(1), IS_MAELSTROMS);
+    var statistics = new StatisticsChecker(Set.of(), IS_MAELSTROMS);
+
+    assertThat(new UniqueIdsChecker().check(history).anomalies().getFirst().operations())
+        .containsExactly(history.get(0), history.get(2));
+    assertThat(availability.check(history).anomalies().getFirst().operations())
+        .containsExactly(history.getLast());
+    assertThat(statistics.check(history).anomalies().getFirst().operations())
+        .containsExactly(history.getLast());
+  }
+
+  @Test
+  void a_checker_keeps_its_rules_in_a_run_without_a_final_phase() {
+    Checker checker = new UniqueIdsChecker().withoutConvergence();
+
+    assertThat(findings(checker.check(ShortHistories.parse("n0 1; n1 1"))))
+        .isEqualTo("duplicate-id");
   }
 }

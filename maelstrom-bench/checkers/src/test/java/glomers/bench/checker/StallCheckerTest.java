@@ -182,4 +182,19 @@ final class StallCheckerTest {
 
     assertThat(verdict(period(0, 10_000)).isValid()).isFalse();
   }
+
+  /** A message storm fails a run only if an anomaly names an operation that had a reply. */
+  @Test
+  void a_stall_names_only_the_requests_that_waited_in_it() {
+    history
+        .bad("n0", "send", "1", 1_000, Outcome.FAIL, 1_000)
+        .ok("n0", "poll", "2", 2_000, 2_010, "1")
+        .ok("n2", "send", "3", 3_000, 3_010, "1")
+        .bad("n1", "send", "4", 4_000, Outcome.INFO, 5_000)
+        .ok("n1", "send", "5", 5_000, 5_010, "1");
+
+    assertThat(verdict(period(0, 5_000)).anomalies().getFirst().operations())
+        .extracting(one -> one.input().intValue())
+        .containsExactly(1, 4);
+  }
 }

@@ -130,6 +130,22 @@ final class ElleInferenceTest {
   }
 
   @Test
+  void after_cyclic_versions_maelstrom_keeps_the_dependencies_that_need_no_version_order() {
+    String history =
+        """
+        a: r x 2, w x 1
+        b: r x 1, w x 2
+        c: r y null, w z 1
+        d: r z null, w y 1
+        """;
+    Set<ConsistencyModel> models = Set.of(ConsistencyModel.SERIALIZABLE);
+
+    assertThat(new ElleInference(TextHistory.parse(history), false, models).anomalies())
+        .extracting(Anomaly::type)
+        .containsExactlyInAnyOrder("cyclic-versions", "G1c", "G2-item");
+  }
+
+  @Test
   void maelstrom_misses_a_cycle_through_a_transaction_of_unknown_outcome() {
     assertOnlyOurs(
         "causal-cerone",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.Verdict;
+import glomers.bench.history.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,5 +86,15 @@ final class ListRulesTest {
     assertThat(checker("read-committed").check(ListText.parse("x1")).anomalies())
         .map(Anomaly::rule)
         .containsExactly(Rule.BREAKS_MAELSTROM);
+  }
+
+  @Test
+  void the_shortest_contradicting_read_stands_for_all_incompatible_orders_of_its_key() {
+    List<Operation> history = ListText.parse("+x1\n+x2\n+x3\nx123\nx21\nx2");
+
+    assertThat(checker("read-committed").check(history).anomalies())
+        .filteredOn(one -> one.type().equals("incompatible-order"))
+        .flatMap(Anomaly::operations)
+        .containsExactly(history.get(5), history.get(3));
   }
 }

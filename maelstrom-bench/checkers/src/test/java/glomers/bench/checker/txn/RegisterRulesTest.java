@@ -193,4 +193,15 @@ final class RegisterRulesTest {
   void the_faster_check_still_decides_a_stronger_model_that_is_required(String model) {
     assertThat(check(model, Deaths.NONE, "a: w x 1; b: r x 1")).isEqualTo("valid");
   }
+
+  /** An earlier reply would count as proof, which an overloaded machine could not excuse. */
+  @Test
+  void an_unanswered_final_read_names_only_its_own_attempts() {
+    List<Operation> history =
+        TextHistory.parse("a: w x 1, w y 1\nfinal a: r x 1\nfinal a: r y null => unknown");
+
+    Verdict verdict = TxnChecker.ofModels(List.of("read-committed")).check(history);
+
+    assertThat(verdict.anomalies().getFirst().operations()).containsExactly(history.getLast());
+  }
 }
