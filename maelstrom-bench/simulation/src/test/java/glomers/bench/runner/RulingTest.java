@@ -2,10 +2,15 @@ package glomers.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.Scenes;
 import glomers.bench.node.Guest;
+import glomers.bench.options.TestOptions;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Competition;
 import glomers.bench.runner.RunAttempt.Ending;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.List;
@@ -16,6 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The table of what follows an attempt. */
 final class RulingTest {
@@ -215,5 +221,42 @@ final class RulingTest {
   @Test
   void an_attempt_that_the_simulator_refused_proves_nothing() {
     assertThat(simulated(Ending.REFUSED, Validity.UNKNOWN).mayBeDueToRefusal()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, false, UNKNOWN, not-simulated",
+    "2, true, INVALID, over-limit",
+    "1, false, INVALID, duplicate-id",
+    "1, true, INVALID, duplicate-id"
+  })
+  void a_simulation_that_its_budget_ended_fails_only_for_a_wrong_reply_or_a_limit(
+      String secondId, boolean isOverLimit, Validity expected, String finding) {
+    Scenes events =
+        new Scenes()
+            .succeeded(0, 0, "n0", "generate", "null", "1")
+            .succeeded(10, 0, "n0", "generate", "null", secondId);
+    RunRecord record =
+        RunRecord.ofEvents(
+            TestOptions.defaults("unique-ids", 1),
+            events.history(),
+            List.of(),
+            List.of(),
+            Optional.of(new RunRecord.Failure(false, "too much work")));
+
+    RunSummary summary =
+        RunSummary.ofTruncated(new CheckedRun(record, RunChecker.check(record)), isOverLimit);
+
+    assertThat(summary.validity()).isEqualTo(expected);
+    assertThat(summary.findings()).containsExactly(finding);
+    assertThat(summary.isEndedOverLimit()).isEqualTo(finding.equals("over-limit"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void an_attempt_of_a_search_keeps_its_verdict(Validity validity) {
+    RunAttempt attempt = simulated(Ending.COMPLETE, validity).ofSearch(List.of(), Optional.empty());
+
+    assertThat(attempt.summary().isValid()).isEqualTo(validity == Validity.VALID);
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -48,6 +50,9 @@ final class TallyTest {
               : RunSummary.unfinished(1, run, "");
       tally.add(summary, summary.validity(), isSearch);
     }
+    List<String> labels = List.of(runs.split(" "));
+    assertThat(tally.seeds()).isEqualTo(labels.size());
+    assertThat(tally.valid()).isEqualTo(Collections.frequency(labels, "VALID"));
     assertThat(tally.aborted()).isEqualTo(runs.contains("CRASHED") ? 1 : 0);
     return tally.validity();
   }
@@ -75,12 +80,20 @@ final class TallyTest {
     assertThat(Ruling.validityUnderLimits(Validity.UNKNOWN, metrics, limits))
         .isEqualTo(Validity.UNKNOWN);
     assertThat(limits.areKept(RunMetrics.NONE)).isFalse();
+    assertThat(Limits.NONE.areKept(metrics)).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource({"VALID, 0", "INVALID, 1", "UNKNOWN, 2", "CRASHED, 255"})
   void a_verdict_has_the_exit_status_that_jepsen_gives_it(Validity verdict, int status) {
     assertThat(verdict.exitStatus()).isEqualTo(status);
+  }
+
+  /** The command {@code merge} combines the verdicts that it reads from files. */
+  @ParameterizedTest
+  @CsvSource({"VALID, valid", "INVALID, invalid", "UNKNOWN, unknown", "CRASHED, crashed"})
+  void each_verdict_has_its_own_name_in_files(Validity verdict, String label) {
+    assertThat(verdict.label()).isEqualTo(label);
   }
 
   @Test

@@ -3,8 +3,14 @@ package glomers.bench.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.checker.Checker;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.Subject;
+import glomers.bench.checker.UniqueIdsChecker;
+import glomers.bench.client.Invocation;
 import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
@@ -14,11 +20,14 @@ import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.runner.RunSummary;
 import glomers.bench.seed.CheckedRun;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,8 +38,25 @@ final class RunCheckerTest {
   private static final String IDS = "unique-ids";
   private static final String ALL_RULES = "--rules all";
   private static final String MAELSTROM_RULES = "--rules maelstrom";
+  private static final String WITHOUT_PROBES = "ids-without-probes";
+
+  static {
+    Workloads.register(WITHOUT_PROBES, _ -> new WithoutProbes(), "generate");
+  }
 
   private final RecordBuilder run = new RecordBuilder();
+
+  private static final class WithoutProbes implements Workload {
+    @Override
+    public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
+      return new Invocation("generate", Json.nothing());
+    }
+
+    @Override
+    public Checker checker(Deaths excuses) {
+      return new UniqueIdsChecker();
+    }
+  }
 
   /** Adds requests for IDs. Each result is an ID, {@code timeout} or the name of an error. */
   private void generate(String results) {
@@ -472,6 +498,107 @@ final class RunCheckerTest {
 
     assertThat(summary("txn-list-append").validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(summary("txn-list-append").isUndecided()).isFalse();
+  }
+
+  @Test
+  void a_search_does_not_tolerate_a_history_that_a_checker_cannot_handle() {
+    run.events.succeeded(0, 0, "n0", "add", "1.5", "null");
+
+    assertThat(summary("g-counter").findings()).containsExactly(RunSummary.BENCH_FAILED);
+  }
+
+  @Test
+  void a_search_does_not_tolerate_a_message_storm() {
+    generate("1");
+    run.failure =
+        Optional.of(
+            new RunRecord.Failure(
+                false, "aborted", "", Optional.of(RunRecord.Runaway.STORM), Optional.empty()));
+
+    assertThat(summary(IDS).findings()).containsExactly("storm");
+  }
+
+  @Test
+  void a_search_does_not_tolerate_a_failure_that_an_overloaded_machine_has_excused() {
+    generate("timeout");
+    assertThat(summary(IDS).findings()).containsExactly("never-ok");
+
+    run.busyPart = OptionalDouble.of(1);
+    run.setupMillis = 9_000;
+    assertThat(summary(IDS).findings()).containsExactly("busy-machine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "abort, --recovery-deadline 5, UNKNOWN",
+    "abort 1, --recovery-deadline 5, VALID",
+    "abort, --availability 0 --rules all, VALID"
+  })
+  void a_deadline_without_probes_is_undecided_if_a_function_never_succeeded(
+      String results, String options, String expected) {
+    generate(results);
+
+    assertThat(run.verdict(WITHOUT_PROBES, options)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, INVALID", "1, UNKNOWN"})
+  void an_overloaded_machine_excuses_an_observed_violation_only_if_no_reply_proves_it(
+      int operation, Validity expected) {
+    generate("1 timeout");
+    run.busyPart = OptionalDouble.of(1);
+    run.setupMillis = 9_000;
+    var violation =
+        new RunRecord.Violation(RunRecord.Violation.FAILED_RETRY, "", List.of(operation));
+
+    assertThat(RunChecker.check(run.build(IDS, ALL_RULES).with(violation)).validity())
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[7], true", "'[7,8]', false"})
+  void the_metrics_have_the_validity_and_the_latency_that_limits_need(
+      String values, boolean isValid) {
+    run.events
+        .succeeded(0, 0, "n0", "broadcast", "7", "7")
+        .succeeded(10, 1, "n1", "read", "null", "[]")
+        .succeeded(20, 1, "n1", "read", "null", values);
+
+    RunMetrics metrics = RunChecker.check(run.build("broadcast", ALL_RULES)).metrics();
+
+    assertThat(metrics.isValid()).isEqualTo(isValid);
+    assertThat(metrics.maxMillis()).hasValue(9);
+  }
+
+  @Test
+  void editing_the_report_of_a_verdict_keeps_its_validity() {
+    generate("1 1");
+    RunVerdict verdict = RunChecker.check(run.build(IDS, ALL_RULES));
+
+    RunVerdict edited =
+        verdict
+            .with(Diagnostic.warning("slow", "n0 is slow"))
+            .extendingWarning("slow", List.of("Ignore this."))
+            .withoutWarning("slow")
+            .startingWith(verdict.anomalies().getFirst());
+
+    assertThat(edited.validities()).isEqualTo(verdict.validities());
+  }
+
+  @Test
+  void a_history_is_proven_not_linearizable_by_the_reply_that_cannot_be_ordered() {
+    generate("1 2");
+    List<Operation> history = run.events.history();
+    var anomaly =
+        new Anomaly(
+            AnomalyType.ofMaelstrom("not-linearizable"),
+            "",
+            history,
+            List.of(),
+            Subject.NONE,
+            Optional.of(new Anomaly.NoOrder(List.of(), 0, List.of(1), List.of())));
+
+    assertThat(WrongReplies.provenNanos(anomaly)).hasValue(history.getFirst().completedNanos());
   }
 
   private RunSummary summary(String workload) {
