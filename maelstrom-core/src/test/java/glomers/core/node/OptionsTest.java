@@ -73,4 +73,12 @@ class OptionsTest {
     assertThat(Options.parse(List.of("--size", "2147483647")).count("--size", 1, 1))
         .isEqualTo(Integer.MAX_VALUE);
   }
+
+  @Test
+  void an_option_is_given_only_if_the_command_line_has_it() {
+    Options options = Options.parse(List.of("--data", ""));
+
+    assertThat(options.isGiven("--data")).isTrue();
+    assertThat(options.isGiven("--step")).isFalse();
+  }
 }

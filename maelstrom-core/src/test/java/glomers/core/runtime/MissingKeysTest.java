@@ -186,4 +186,19 @@ final class MissingKeysTest {
 
     assertThat(output.toString(UTF_8)).contains("\"code\":13", "'values' is missing");
   }
+
+  @Test
+  void an_incomplete_message_that_waited_for_init_is_still_recognized_as_incomplete() {
+    var program = NodeProgram.of(Count.class, _ -> request -> request.body().values.clear());
+    String input =
+        """
+        {"src":"n1","dest":"n0","body":{"type":"count","msg_id":2}}
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}
+        """;
+    var in = new ByteArrayInputStream(input.getBytes(UTF_8));
+
+    new StdioRuntime(program, List.of(), in, output, new PrintStream(log, true, UTF_8)).run();
+
+    assertThat(output.toString(UTF_8)).contains("'values' is missing");
+  }
 }

@@ -57,6 +57,16 @@ final class RequestRulesTest {
   @JsonTypeName("unreadable")
   record Unreadable(Iterator<String> values) implements PeerMessage {}
 
+  @JsonTypeName("forwardable")
+  record Forwardable() implements Request, PeerMessage {}
+
+  /** Jackson does not write a private field without a getter. */
+  @JsonTypeName("lossy")
+  static final class Lossy implements Reply {
+    public int visible;
+    private int hidden;
+  }
+
   @JsonTypeName("divide")
   record Divide(long dividend, long divisor) implements Request {
     public long getQuotient() {
@@ -70,6 +80,7 @@ final class RequestRulesTest {
 
   private final List<Message<?>> handled = new ArrayList<>();
   private final List<Message<?>> sent = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
   private final NodeHost host =
       new NodeHost(
           NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()),
@@ -527,6 +538,99 @@ final class RequestRulesTest {
     assertThat(repliesTo("c2")).hasSize(40);
   }
 
+  @Test
+  void a_request_that_is_also_a_peer_message_gets_one_reply() {
+    var node = new NodeDriver(NodeProgram.of(Forwardable.class, _ -> _ -> {}), "n0", 2);
+    Message<?> request = node.submit(new Forwardable());
+
+    node.context().reply(request, DONE);
+    node.context().reply(request, DONE);
+
+    assertThat(node.repliesTo(request)).containsExactly(DONE);
+  }
+
+  @Test
+  void the_host_knows_which_request_a_handler_works_for() {
+    deliver("c0", 1, INIT);
+    List<Boolean> hasRequest = new ArrayList<>();
+    handler = _ -> hasRequest.add(host.currentRequest().isPresent());
+
+    deliver("c1", 1, new Ask());
+    deliver("n1", 1, new Ping());
+
+    assertThat(hasRequest).containsExactly(true, false);
+  }
+
+  /** The bench fails a run in which a request timed out at a node that logged a stack trace. */
+  @ParameterizedTest
+  @CsvSource({
+    "c1, true, ABORT, false",
+    "c1, false, ABORT, true",
+    "c1, false, TIMEOUT, false",
+    "c1, false, TEMPORARILY_UNAVAILABLE, false",
+    "n1, true, ABORT, false",
+    "n1, false, TIMEOUT, true",
+    "n1, false, TEMPORARILY_UNAVAILABLE, false"
+  })
+  void only_an_unexpected_refusal_that_nobody_receives_logs_a_stack_trace(
+      String src, boolean hasId, ErrorCode code, boolean expected) {
+    deliver("c0", 1, INIT);
+    handler =
+        _ -> {
+          throw new RequestFailed(code, "refused");
+        };
+    Body body = src.equals("c1") ? new Ask() : new Ping();
+
+    host.receive(
+        new Inbound.Delivered(hasId ? message(src, 1, body) : new Message<>(src, "n0", body)));
+
+    assertThat(hasLoggedStackTrace()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ABORT, true", "TIMEOUT, false"})
+  void a_refusal_after_the_reply_to_a_peer_logs_a_stack_trace_unless_it_is_a_timeout(
+      ErrorCode code, boolean expected) {
+    deliver("c0", 1, INIT);
+    handler =
+        message -> {
+          reply(message);
+          throw new RequestFailed(code, "refused");
+        };
+
+    deliver("n1", 1, new Ping());
+
+    assertThat(hasLoggedStackTrace()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c1, false", "n1, true"})
+  void a_reply_that_loses_data_logs_a_stack_trace_only_if_a_node_receives_it(
+      String src, boolean expected) {
+    deliver("c0", 1, INIT);
+    var lossy = new Lossy();
+    lossy.hidden = 1;
+
+    host.context().reply(deliver(src, 1, new Ask()), lossy);
+
+    assertThat(hasLoggedStackTrace()).isEqualTo(expected);
+  }
+
+  @Test
+  void a_call_from_another_thread_logs_a_stack_trace() {
+    deliver("c0", 1, INIT);
+    isNodeThread = false;
+
+    assertThatThrownBy(() -> host.context().send("n1", new Ping()))
+        .isInstanceOf(IllegalStateException.class);
+
+    assertThat(hasLoggedStackTrace()).isTrue();
+  }
+
+  private boolean hasLoggedStackTrace() {
+    return log.stream().anyMatch(line -> line.contains("\n    at "));
+  }
+
   private static Message<?> message(String src, long msgId, Body body) {
     return new Message<>(src, "n0", body, OptionalLong.of(msgId), OptionalLong.empty());
   }
@@ -593,6 +697,8 @@ final class RequestRulesTest {
     }
 
     @Override
-    public void log(String line) {}
+    public void log(String line) {
+      log.add(line);
+    }
   }
 }
