@@ -58,9 +58,6 @@ public final class ServerNode implements Receiver {
   private long latestActionNanos;
   private long lastReceiveNanos;
 
-  /** When the last message that the program received had arrived, before its reaction time. */
-  private long lastArrivalNanos;
-
   /** When the program's next timer was due, just before it last received a message. */
   private long timerBeforeReceiveNanos;
 
@@ -283,7 +280,7 @@ public final class ServerNode implements Receiver {
         latest instanceof StreamGuest
             && lastReceiveNanos == loop.nowNanos()
             && timerBeforeReceiveNanos <= lastReceiveNanos;
-    lastStep = Optional.of(new LastStep(isHang, lastArrivalNanos, wasTimerDue));
+    lastStep = Optional.of(new LastStep(isHang, lastReceiveNanos, wasTimerDue));
     output.crashed(sentence);
   }
 
@@ -334,7 +331,6 @@ public final class ServerNode implements Receiver {
      */
     void receive(Packet packet) {
       guest.arrives(packet);
-      long arrivalNanos = loop.nowNanos();
       long idleNanos = idleNanos(loop.nowNanos());
       Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
       long reactionNanos = packet.decide(Kind.REACTION, reactionTime.usualNanos(), draw);
@@ -343,7 +339,6 @@ public final class ServerNode implements Receiver {
           Math.max(latestActionNanos, startNanos),
           unread,
           () -> {
-            lastArrivalNanos = arrivalNanos;
             lastReceiveNanos = loop.nowNanos();
             timerBeforeReceiveNanos = wakeUpNanos;
             run(() -> guest.receive(packet));

@@ -21,7 +21,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -469,24 +468,6 @@ final class TraceSelectorTest {
     assertThat(test.run(RunObserver.NONE).failure().orElseThrow().lastStep())
         .map(LastStep::wasTimerDue)
         .contains(isSuspected);
-  }
-
-  @Test
-  void a_message_is_unread_if_it_arrived_after_the_one_that_a_crashed_node_got_last() {
-    ProgramSource program = _ -> world -> new CrashingGuest(world, /* hasTimer= */ false, 0);
-    var test = new RunSpec(TestOptions.defaults("echo", 1).withSeed(1), program, List.of());
-    List<Long> arrivals = new ArrayList<>();
-
-    var record =
-        test.run((_, fate, nanos) -> {
-          if (fate == Fate.DELIVERED) {
-            arrivals.add(nanos);
-          }
-        });
-
-    assertThat(record.failure().orElseThrow().lastStep())
-        .map(LastStep::lastInputNanos)
-        .contains(arrivals.getFirst());
   }
 
   /** Exits some time after its first message. Its timer, if it has one, is always due. */
