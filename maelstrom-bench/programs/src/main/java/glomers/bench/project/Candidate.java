@@ -91,6 +91,7 @@ record Candidate(
     topics.addAll(handled);
     String own = lowerCaseCode(program.sources());
     program.importedSources().stream()
+        .filter(program::mayRun)
         .filter(file -> label.isEmpty() || namesModule(own, file))
         .map(file -> topicsIn(lowerCaseCode(List.of(file)), Topic::isHandledBy))
         .filter(ofFile -> ofFile.size() == 1)

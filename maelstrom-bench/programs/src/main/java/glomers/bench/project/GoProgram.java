@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ record GoProgram(
 
   // Go reports neither the functions of a file nor the constraint that excludes it.
   private static final Pattern MAIN_FUNCTION = Pattern.compile("(?m)^func main\\s*\\(");
+  private static final Pattern INIT_FUNCTION = Pattern.compile("^func init\\s*\\(");
   private static final Pattern CONSTRAINT = Pattern.compile("(?m)^//(?:go:build| \\+build) (.*)");
   private static final Pattern PLATFORM =
       Pattern.compile("\\b(linux|darwin|windows|unix|\\w+bsd|js|wasm|wasip1|amd64|arm64)\\b");
@@ -125,6 +127,26 @@ record GoProgram(
 
   static boolean isSource(Path file) {
     return file.toString().endsWith(".go") && !file.toString().endsWith("_test.go");
+  }
+
+  /**
+   * Rules out a package without an {@code init} function that is imported only as {@code _}. Go
+   * rejects an unused import, so authors rename it when they comment out its last use.
+   */
+  @Override
+  public boolean mayRun(Path importedSource) {
+    Path directory = importedSource.getParent();
+    String name = Pattern.quote(SourceTree.stem(directory));
+    Pattern importSpec = Pattern.compile("(\\b_\\s*)?\"[^\"\\s]+/" + name + "\"");
+    List<MatchResult> imports =
+        librarySources.stream()
+            .flatMap(file -> importSpec.matcher(Comments.removedFrom(file)).results())
+            .toList();
+    return imports.isEmpty()
+        || imports.stream().anyMatch(spec -> spec.group(1) == null)
+        || librarySources.stream()
+            .filter(file -> file.getParent().equals(directory))
+            .anyMatch(file -> SourceTree.hasCode(file, INIT_FUNCTION));
   }
 
   @Override

@@ -86,6 +86,11 @@ public sealed interface Program
     return librarySources();
   }
 
+  /** Returns whether the code of an imported source can run, as far as the bench can tell. */
+  default boolean mayRun(Path importedSource) {
+    return true;
+  }
+
   /** Returns the name that a manifest gives the program, in addition to its path. */
   default Optional<String> declaredName() {
     return Optional.empty();

@@ -558,6 +558,22 @@ final class ProjectTest {
     assertThat(repository.find("5a")).isEmpty();
   }
 
+  @Tag("integration")
+  @Test
+  void a_go_package_that_is_imported_as_blank_counts_only_if_it_has_an_init_function() {
+    assumeInstalled("go");
+    String main = "package main\nimport %s\"solutions/gossip\"\nconst t = %s\nfunc main() {}";
+    repository.write("gossip/gossip.go", "package gossip\nconst types = " + BROADCAST);
+    repository.write("main.go", main.formatted("", ECHO));
+    assertThat(repository.find("3a")).hasSize(1);
+
+    repository.write("main.go", main.formatted("_ ", ECHO));
+    assertThat(repository.find("3a")).isEmpty();
+
+    repository.write("gossip/register.go", "package gossip\nfunc init() {}");
+    assertThat(repository.find("3a")).hasSize(1);
+  }
+
   @Test
   void a_longer_identifier_does_not_name_a_module() {
     repository.write(
