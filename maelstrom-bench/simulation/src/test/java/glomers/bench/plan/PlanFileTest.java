@@ -15,6 +15,8 @@ import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
+import glomers.bench.workload.WorkloadKind;
+import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -308,8 +310,14 @@ final class PlanFileTest {
         .containsExactly("decisions[0].travelMillis is false, but should be a number");
   }
 
+  /** Leaves out the workloads that other tests have registered. */
+  static Stream<String> builtInWorkloads() {
+    return Workloads.names().stream()
+        .filter(name -> WorkloadKind.named(name) != WorkloadKind.CUSTOM);
+  }
+
   @ParameterizedTest
-  @MethodSource("glomers.bench.workload.Workloads#names")
+  @MethodSource("builtInWorkloads")
   void a_plan_that_the_bench_wrote_gets_no_warning(String workload) {
     TestOptions options =
         TestOptions.defaults(workload, 2)
