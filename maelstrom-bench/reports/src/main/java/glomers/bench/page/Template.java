@@ -1,5 +1,7 @@
 package glomers.bench.page;
 
+import static java.util.Objects.requireNonNull;
+
 import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -39,7 +41,15 @@ public final class Template {
     parts.put("policy", PlainText.format(POLICY, Html.hash(style), hashes + connections));
     parts.put("style", style);
     parts.put("scripts", "<script>" + String.join("</script>\n<script>", scripts) + "</script>\n");
-    return GAP.matcher(page).replaceAll(gap -> Matcher.quoteReplacement(parts.get(gap.group(1))));
+
+    // Matcher.replaceAll would copy megabytes of data one character at a time.
+    var filled = new StringBuilder();
+    int end = 0;
+    for (MatchResult gap : GAP.matcher(page).results().toList()) {
+      filled.append(page, end, gap.start()).append(requireNonNull(parts.get(gap.group(1))));
+      end = gap.end();
+    }
+    return filled.append(page, end, page.length()).toString();
   }
 
   /** Returns the text of a resource on the class path. */
