@@ -106,13 +106,13 @@ final class CandidateRankingTest {
     repository.write("go.mod", "module example.com/node\n\ngo 1.19\n");
     repository.write(
         "main.go",
-        "package main\n\nimport _ \"example.com/node/lib\"\n\nfunc main() { print(\"echo_ok\") }\n");
+        "package main\n\nimport \"example.com/node/lib\"\n\nfunc main() { print(\"echo_ok\", lib.Types) }\n");
   }
 
   @Test
   void the_only_program_solves_a_challenge_that_has_its_own_file_in_a_library() {
     writeEchoThatImportsLibrary();
-    repository.write("lib/broadcast.go", "package lib\n\nvar types = " + BROADCAST);
+    repository.write("lib/broadcast.go", "package lib\n\nvar Types = " + BROADCAST);
 
     assertThat(repository.find("3a")).containsExactly(".");
     assertThat(repository.open("lib").choose("3a").program().path()).isEqualTo(repository.root());
@@ -123,7 +123,7 @@ final class CandidateRankingTest {
   @Test
   void a_library_file_with_several_topics_counts_only_if_the_user_names_a_challenge() {
     writeEchoThatImportsLibrary();
-    repository.write("lib/all.go", "package lib\n\nvar types = \"txn_ok\" + " + BROADCAST);
+    repository.write("lib/all.go", "package lib\n\nvar Types = \"txn_ok\" + " + BROADCAST);
 
     assertThat(repository.find("3a")).isEmpty();
     assertThat(repository.open("").choose("3a").reason()).isEqualTo("the only program here");
