@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -62,13 +63,24 @@ public final class StdioRuntime {
       InputStream in,
       OutputStream out,
       PrintStream err) {
+    this(program, arguments, in, out, err, System::nanoTime);
+  }
+
+  /** Creates a runtime whose node and startup gate use the given monotonic clock. */
+  StdioRuntime(
+      NodeProgram<?, ?> program,
+      List<String> arguments,
+      InputStream in,
+      OutputStream out,
+      PrintStream err,
+      LongSupplier clock) {
     this.program = program;
     this.arguments = List.copyOf(arguments);
     this.codec = MessageCodec.forProgram(program);
     this.input = new StdinReader(in, codec, this::fail);
     this.output = new StdoutWriter(out, codec);
     this.err = err;
-    this.gate = new StartupGate(System::nanoTime, output::write);
+    this.gate = new StartupGate(clock, output::write);
     this.host = new NodeHost(program, Options.parse(arguments), new RealPlatform());
   }
 

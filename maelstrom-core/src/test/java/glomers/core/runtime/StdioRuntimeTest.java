@@ -432,10 +432,9 @@ class StdioRuntimeTest {
         .endsWith(reply(2));
   }
 
-  /** This test waits until the startup gate opens by itself. */
-  @Tag("integration")
   @Test
   void a_node_that_gets_no_input_after_init_still_sends_its_messages() throws Exception {
+    var clockNanos = new AtomicLong();
     var program =
         NodeProgram.of(
             Request.class,
@@ -451,7 +450,8 @@ class StdioRuntimeTest {
             List.of(),
             new PipedInputStream(toNode),
             new PipedOutputStream(fromNode),
-            new PrintStream(OutputStream.nullOutputStream()));
+            new PrintStream(OutputStream.nullOutputStream()),
+            () -> clockNanos.addAndGet(Duration.ofMinutes(1).toNanos()));
     Thread node = Thread.ofVirtual().start(runtime::run);
     try (toNode) {
       toNode.write(INIT.getBytes(StandardCharsets.UTF_8));
