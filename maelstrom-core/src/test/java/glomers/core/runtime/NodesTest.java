@@ -10,9 +10,14 @@ import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Tunable;
 import glomers.core.testing.NodeDriver;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +83,21 @@ final class NodesTest {
   void an_unknown_step_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Nodes.programOf(NodesTest::runSteps, "--step", "other"));
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_OUT)
+  void outside_a_simulation_main_uses_the_streams_of_the_process() {
+    PrintStream console = System.out;
+    var out = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
+    try {
+      runSteps(new String[] {"--help"});
+    } finally {
+      System.setOut(console);
+    }
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("first, last");
   }
 
   private static void runSteps(String[] arguments) {

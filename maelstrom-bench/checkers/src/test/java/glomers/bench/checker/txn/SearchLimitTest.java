@@ -1,5 +1,6 @@
 package glomers.bench.checker.txn;
 
+import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Verdict.Outcome;
@@ -32,6 +33,19 @@ final class SearchLimitTest {
     new DependencyCycles(history, edges, findings, "G-single-item"::equals).find();
 
     assertThat(findings.outcome(model)).isEqualTo(expected);
+  }
+
+  /** The history has too many sessions for the search, but Elle's cycle detection has no limit. */
+  @Test
+  void an_undecided_history_is_invalid_if_elle_finds_an_anomaly() {
+    StringBuilder text = new StringBuilder("writer: w x 1\nreader: r x null\n");
+    for (int session = 0; 2 * session * session < Clocks.MAX_ENTRIES; session++) {
+      text.append("s" + session + ": w k" + session + " 1\n");
+    }
+    TxnChecker checker = TxnChecker.ofModels(List.of("strong-snapshot-isolation"));
+
+    assertThat(findings(checker.check(TextHistory.parse(text.toString()))))
+        .isEqualTo("G-single-item-realtime undecided*");
   }
 
   @Test
