@@ -36,6 +36,8 @@ final class LogRulesTest {
           inconsistent-offsets nonmonotonic-send | 0-1 p1 send k a -> 5; 2-3 p1 send k b -> 5
           valid                                  | 0-1 p1 send k a -> 5; 2-3 p2 send k b -> 4
           valid                                  | 0-1 p1 send k a -> 5; 2-3 p1 send l b -> 4
+          nonmonotonic-send                      | 0-1 p1 send k a -> 3; 1-2 p1 send k b -> 5; 2-3 p1 send k c -> 4
+          valid                                  | 0-1 p1 send k a -> 3; 1-2 p1 send k b -> 5; 2-3 p1 send k c -> 6
           # Maelstrom omits that check only if the client was assigned other keys between the sends.
           nonmonotonic-send*                     | 0-1 p1 send k a -> 5; 1-2 p1 assign l -> l@0; 2-3 p1 send k b -> 4
           nonmonotonic-send                      | 0-1 p1 send k a -> 5; 1-2 p1 assign k -> k@0; 2-3 p1 send k b -> 4
@@ -78,9 +80,12 @@ final class LogRulesTest {
           poll-skip*                  | 4-6 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           late-appearance* poll-skip* | 4-9 p2 poll k@2 -> k:3=c; 4-5 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:2=b; 6-7 p3 poll k@2 -> k:2=b
+          poll-skip*                  | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:2=b
           poll-skip                   | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@3 -> k:3=c; 8-9 p3 poll k@2 -> k:2=b
           poll-skip* vanished-write*  | 4-5 p2 final poll k@2 -> k:3=c
           valid                       | 4-5 p2 final poll k@2 -> k:2=b
+          valid                       | 4-5 p2 final poll k@2 -> k:2=b; 6-7 p3 poll k@2 -> k:2=b
           # An imported history may lack the requested offsets.
           valid                       | 4-5 p2 poll -> k:2=b; 6-7 p2 poll -> k:3=c
           valid                       | 4-5 p2 poll -> k:2=b; 6-7 p2 final poll -> k:3=c

@@ -44,6 +44,7 @@ final class RegisterRulesTest {
           valid                  | a: w x 1, w x 2, r x 2
           internal*              | a: w x 1, r x null
           internal*              | a: w x 1, r x 1, r x null
+          valid                  | a: w x 1, w x 2, r x 2, r x 2
           valid                  | a: w x 1, r y null
           valid                  | a: r x null, w x 1, r x 1, w x 2, r x 2
           future-read*           | a: r x 1, w x 1
@@ -80,6 +81,8 @@ final class RegisterRulesTest {
           G1a   | a: w x 1 => aborted; b: r x 1
           valid | a: w x 1 => aborted; b: r x null
           G1b   | a: w x 1, w x 2; b: r x 1
+          G1b   | a: w x 1, w x 2, w x 3; b: r x 2
+          valid | a: w x 1, w x 2, w x 3; b: r x 3
           G1b   | a [0..9]: w x 1, r y 2, w y 1, w x 3; b [0..9]: w y 2, r x 1, w x 2
           valid | a: w x 1, w x 2; b: r x 2
           valid | a: w x 1, w y 2; b: r x 1
