@@ -8,6 +8,7 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
@@ -15,6 +16,8 @@ import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -52,6 +55,24 @@ final class StricterFailureTest {
     CheckedRun run = result.stricterFailure().orElseThrow().run().orElseThrow();
 
     assertThat(screen(run)).contains("divergence (stricter than Maelstrom)", "→ n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.1, true", "0.99, false"})
+  void a_busy_machine_excuses_a_divergence_if_replies_were_slow(
+      double busyPart, boolean isExplained) {
+    ProgramSource slow =
+        SmallNode.program(node -> {
+          BuggyNodes.keepsWritesToItself(node);
+          Consumer<SmallNode.Incoming> handler = node.handler("txn");
+          node.on("txn", request -> node.after(600, () -> handler.accept(request)));
+        });
+
+    CombinedResult result =
+        check(DIVERGING.withProgram(new ImitatedProcesses(slow, busyPart, false)));
+
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+    assertThat(result.stricterFailure().isPresent()).isEqualTo(isExplained);
   }
 
   @Test

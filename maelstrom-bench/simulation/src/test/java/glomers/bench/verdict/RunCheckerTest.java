@@ -158,6 +158,24 @@ final class RunCheckerTest {
     assertThat(run.verdict(IDS, MAELSTROM_RULES)).isEqualTo(expected);
   }
 
+  /** Slowness explains the timeout, and only the stricter rules forbid the invented value 8. */
+  @ParameterizedTest
+  @CsvSource({"[7], UNKNOWN", "'[7,8]', INVALID"})
+  void an_overloaded_machine_excuses_a_rule_set_only_if_slowness_explains_all_its_anomalies(
+      String values, Validity byAllRules) {
+    run.events
+        .unanswered(0, 0, "n0", "broadcast", "7")
+        .succeeded(10, 1, "n1", "read", "null", values);
+    run.busyPart = OptionalDouble.of(1);
+    run.setupMillis = 9_000;
+
+    for (String rules : List.of(ALL_RULES, MAELSTROM_RULES)) {
+      assertThat(RunChecker.check(run.build("broadcast", rules)).validities())
+          .as(rules)
+          .isEqualTo(Map.of(RuleSet.MAELSTROM, Validity.UNKNOWN, RuleSet.ALL, byAllRules));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void an_overloaded_machine_never_excuses_an_exit(boolean haveClientsBegun) {
