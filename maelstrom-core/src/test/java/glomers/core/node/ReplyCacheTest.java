@@ -128,6 +128,17 @@ final class ReplyCacheTest {
   }
 
   @Test
+  void a_new_session_does_not_inherit_the_last_msg_id_of_the_old_session() {
+    replyTo(withOtherContent(FIRST));
+    replyTo(THIRD);
+    replyTo(FIRST); // starts the new session
+    replyTo(SECOND);
+    replyTo(withOtherContent(SECOND)); // reuses the last msg_id, not an earlier one
+
+    assertThat(executes(FIRST)).isFalse();
+  }
+
+  @Test
   void reordered_requests_do_not_start_a_new_session() {
     replyTo(SECOND);
     replyTo(FIRST);
