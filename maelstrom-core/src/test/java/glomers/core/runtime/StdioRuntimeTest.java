@@ -435,6 +435,8 @@ class StdioRuntimeTest {
   @Test
   void a_node_that_gets_no_input_after_init_still_sends_its_messages() throws Exception {
     var clockNanos = new AtomicLong();
+    // One step must not reach the gate's limit, so that the loop has to wake up for the gate.
+    long stepNanos = Duration.ofSeconds(3).toNanos();
     var program =
         NodeProgram.of(
             Request.class,
@@ -451,7 +453,7 @@ class StdioRuntimeTest {
             new PipedInputStream(toNode),
             new PipedOutputStream(fromNode),
             new PrintStream(OutputStream.nullOutputStream()),
-            () -> clockNanos.addAndGet(Duration.ofMinutes(1).toNanos()));
+            () -> clockNanos.addAndGet(stepNanos));
     Thread node = Thread.ofVirtual().start(runtime::run);
     try (toNode) {
       toNode.write(INIT.getBytes(StandardCharsets.UTF_8));
