@@ -151,6 +151,17 @@ final class KeyValueStoreTest {
     assertThat(outcome).isEqualTo(new Unknown<>(error));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"TIMEOUT", "CRASH"})
+  void a_compare_and_set_that_may_have_created_the_key_does_not_write_it_again(ErrorCode code) {
+    ErrorReply error = new ErrorReply(code, "no");
+    store.compareAndSet("sum", Optional.empty(), 1L, result -> outcome = result);
+    network.answer(error);
+
+    assertThat(outcome).isEqualTo(new Unknown<>(error));
+    assertThat(network.request).isInstanceOf(CompareAndSet.class);
+  }
+
   @Test
   void a_compare_and_set_that_expects_a_value_never_creates_the_key() {
     store.compareAndSet("sum", Optional.of(7L), 8L, result -> outcome = result);

@@ -139,6 +139,15 @@ final class ReplyCacheTest {
   }
 
   @Test
+  void a_msg_id_reveals_a_restart_as_long_as_one_of_its_requests_is_remembered() {
+    replyTo(withOtherContent(FIRST));
+    sendRequests("c1", REQUESTS_PER_SENDER); // evicts the older of the two requests with msg_id 1
+    replyTo(withOtherContent(FIRST));
+
+    assertThat(executes(SECOND)).isTrue();
+  }
+
+  @Test
   void reordered_requests_do_not_start_a_new_session() {
     replyTo(SECOND);
     replyTo(FIRST);

@@ -30,11 +30,12 @@ class EventOrderTest {
             List.of(
                 "'type':'init','node_id':'n0','node_ids':['n0']",
                 "'type':'echo','echo':1",
-                "'type':'echo','echo':2"));
+                "'type':'echo','echo':2",
+                "'type':'echo','echo':3"));
 
     @Override
     public int read(byte[] buffer, int offset, int length) {
-      if (bodies.size() == 2) {
+      if (bodies.size() == 3) {
         started.acquireUninterruptibly();
       } else if (bodies.isEmpty()) {
         allQueued.release();
@@ -71,6 +72,6 @@ class EventOrderTest {
     new StdioRuntime(program, List.of(), new SpacedLines(), OutputStream.nullOutputStream(), err)
         .run();
 
-    assertThat(events).containsExactly("request", "request", "timer", "timer");
+    assertThat(events).containsExactly("request", "request", "request", "timer", "timer", "timer");
   }
 }

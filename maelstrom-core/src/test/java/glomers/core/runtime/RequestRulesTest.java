@@ -104,6 +104,17 @@ final class RequestRulesTest {
   }
 
   @Test
+  void requests_before_init_run_in_the_order_of_their_arrival() {
+    List<Message<?>> early =
+        List.of(
+            deliver("c2", 2, new Ask()), deliver("c1", 3, new Ask()), deliver("c2", 1, new Ask()));
+
+    deliver("c0", 1, INIT);
+
+    assertThat(handled).isEqualTo(early);
+  }
+
+  @Test
   void a_request_before_init_is_handled_even_if_it_cannot_be_encoded_again() {
     var program = NodeProgram.of(Divide.class, Ping.class, _ -> handled::add);
     var divider = new NodeHost(program, Options.parse(List.of()), new RecordingPlatform());
@@ -161,6 +172,16 @@ final class RequestRulesTest {
 
     assertThat(repliesTo("c1")).hasSize(2);
     assertThat(repliesTo("c2")).hasSize(1);
+  }
+
+  @Test
+  void a_reply_is_not_mistaken_for_an_earlier_reply_to_a_client_with_a_similar_name_and_id() {
+    deliver("c0", 1, INIT);
+    reply(deliver("c1", 2, new Ask()));
+
+    reply(message("c2", 1, new Ask()));
+
+    assertThat(repliesTo("c2")).containsExactly(DONE);
   }
 
   @Test
@@ -251,6 +272,34 @@ final class RequestRulesTest {
     assertThat(node.context().backlogBytes()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_call_that_was_retried_ends_once_and_its_callback_may_refuse_the_request(
+      boolean isAnswered) {
+    var node =
+        new NodeDriver(NodeProgram.of(Ask.class, Ping.class, _ -> new RecordingNode()), "n0", 1);
+    var policy =
+        new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(3));
+    List<CallResult<Done>> results = new ArrayList<>();
+    Consumer<CallResult<Done>> refuse =
+        result -> {
+          results.add(result);
+          throw REFUSAL;
+        };
+    handler = _ -> node.context().call("lin-kv", new Ping(), Done.class, policy, refuse);
+    Message<?> request = node.submit(new Ask());
+    node.advance(Duration.ofSeconds(1));
+
+    if (isAnswered) {
+      node.receiveReply("lin-kv", DONE);
+    }
+    node.advance(Duration.ofSeconds(3));
+    node.receiveReply("lin-kv", DONE);
+
+    assertThat(results).hasSize(1);
+    assertThat(node.repliesTo(request)).containsExactly(REFUSAL.toReply());
+  }
+
   @Test
   void a_retry_waits_for_a_random_time_between_half_and_all_of_its_backoff() {
     RetryPolicy policy = RetryPolicy.forever(Duration.ofNanos(4), Duration.ofNanos(4));
@@ -258,6 +307,17 @@ final class RequestRulesTest {
 
     assertThat(IntStream.range(0, 100).mapToLong(_ -> policy.waitNanos(0, random)))
         .containsOnly(2L, 3L, 4L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 1", "5, 3"})
+  void a_wait_is_random_only_if_the_call_has_time_for_a_retry(long giveUpNanos, int distinctWaits) {
+    var policy =
+        new RetryPolicy(Duration.ofNanos(4), Duration.ofNanos(8), Duration.ofNanos(giveUpNanos));
+    RandomGenerator random = new SplittableRandom(1);
+
+    assertThat(IntStream.range(0, 100).mapToLong(_ -> policy.waitNanos(0, random)).distinct())
+        .hasSize(distinctWaits);
   }
 
   @Test
