@@ -32,6 +32,8 @@ final class CounterRulesTest {
           wrong-sum            | n0 +2 unknown; n0 final 1
           valid                | n0 +2 unknown; n0 +5 unknown; n0 final 5
           wrong-sum            | n0 +2 unknown; n0 +5 unknown; n0 final 6
+          valid                | n0 +2 unknown; n0 +2 unknown; n0 +3 unknown; n0 +3 unknown; n0 final 8
+          wrong-sum            | n0 +2 unknown; n0 +2 unknown; n0 +3 unknown; n0 +3 unknown; n0 final 9
           valid                | n0 +3 fails; n0 final 0
           overcount* wrong-sum | n0 +3 fails; n0 final 3
           wrong-sum*           | n0 +3; n0 final 3; n0 final2 2
@@ -64,6 +66,15 @@ final class CounterRulesTest {
     var checker = new CounterChecker(List.of("n0"), false, new Deaths(Map.of(crashed, 8_000_000L)));
 
     assertThat(findings(checker.check(ShortHistories.parse("n0 +3; n0 final 0"))))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, wrong-sum", "3, valid"})
+  void an_addition_that_a_crash_excuses_may_survive_but_not_in_part(int sum, String expected) {
+    var checker = new CounterChecker(List.of("n0"), false, new Deaths(Map.of("n0", 8_000_000L)));
+
+    assertThat(findings(checker.check(ShortHistories.parse("n0 +3; n0 final " + sum))))
         .isEqualTo(expected);
   }
 

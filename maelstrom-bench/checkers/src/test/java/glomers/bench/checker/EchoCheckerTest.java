@@ -1,10 +1,13 @@
 package glomers.bench.checker;
 
+import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Histories;
 import glomers.bench.history.Operation.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class EchoCheckerTest {
 
@@ -24,6 +27,15 @@ final class EchoCheckerTest {
     assertThat(new EchoChecker().check(history.list()).anomalies().getFirst().description())
         .matches("n0 echoed …x{12}Bx+… instead of …x{12}Ax+… \\(echo at n0, 0 s\\)")
         .hasSizeLessThan(130);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OK, a, valid", "OK, A, wrong-echo", "FAIL, a, no-echo", "INFO, a, no-echo"})
+  void an_echo_must_succeed_with_exactly_its_payload(
+      Outcome outcome, String reply, String expected) {
+    var history = new Histories().add("n0", "echo", "'a'", 0, outcome, 1, "'" + reply + "'", false);
+
+    assertThat(findings(new EchoChecker().check(history.list()))).isEqualTo(expected);
   }
 
   @Test

@@ -184,6 +184,7 @@ final class GeneralRulesTest {
           """
           duplicate-id | n0 1; n1 1
           duplicate-id | n0 [1]; n0 2; n0 [1]
+          duplicate-id | n0 null; n1 null
           valid        | n0 1; n1 2
           valid        | n0 1; n1 "1"
           valid        | n0 unknown; n0 unknown; n0 fails

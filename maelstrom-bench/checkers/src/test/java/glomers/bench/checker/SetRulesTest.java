@@ -4,6 +4,7 @@ import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.history.Deaths;
+import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class SetRulesTest {
           incomplete-node*         | n0 +7; n0 +7 unknown; n1 final []; n0 final [7]
           no-final-read*           | n0 +7; n1 final unknown; n0 final [7]
           valid                    | n0 +7; n1 final unknown; n1 final [7]; n0 final [7]
+          valid                    | n0 +7; n1 final [7]; n0 final [7]; n1 final2 unknown
           # A read has only values that may have been added, once each.
           invented*                | n0 [7]; n0 +7; n0 [7]
           valid                    | n0 [7] slowly; n0 +7; n0 [7]
@@ -91,6 +93,20 @@ final class SetRulesTest {
             SetChecker.Addition.ADD, NODES, false, new Deaths(Map.of("n0", 18_000_000L)));
 
     assertThat(findings(checker.check(ShortHistories.parse(history)))).isEqualTo(expected);
+  }
+
+  /** The addition lasts from 10 ms to 15 ms. */
+  @ParameterizedTest
+  @CsvSource({"9, lost", "10, valid", "16, valid"})
+  void the_last_crash_of_a_node_excuses_an_addition_that_had_begun(
+      long lastCrashMillis, String expected) {
+    Deaths crashes =
+        Deaths.of(
+            List.of(new MemoryLoss("n0", 0), new MemoryLoss("n0", lastCrashMillis * 1_000_000)));
+    var checker = new SetChecker(SetChecker.Addition.ADD, NODES, false, crashes);
+
+    assertThat(findings(checker.check(ShortHistories.parse("n1 []; n0 +7; n1 []"))))
+        .isEqualTo(expected);
   }
 
   @Test

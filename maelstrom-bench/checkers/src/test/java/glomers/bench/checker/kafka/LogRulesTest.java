@@ -52,6 +52,7 @@ final class LogRulesTest {
           valid                                  | 0-2 p2 assign k -> k@1; 2-3 p1 send k a -> 0
           phantom-commit*                        | 0-1 p2 assign k -> k@1; 2-3 p1 send k a -> 0
           valid                                  | 0-1 p1 send k a info; 2-3 p3 poll k@0 -> k:5=a; 4-5 p2 assign k -> k@5
+          int-nonmonotonic-poll                  | 0-1 p1 send k a info; 0-1 p4 send k b info; 2-3 p3 poll k@5 -> k:5=a,4=b; 4-5 p2 assign k -> k@6
           phantom-commit*                        | 0-1 p1 send k a info; 2-3 p2 assign k -> k@5; 4-5 p3 poll k@0 -> k:5=a
           valid                                  | 0-1 p1 send k a info; 2-3 p3 poll k@0 info; 4-5 p2 assign k -> k@5; 6-7 p4 poll k@0 info
           phantom-commit*                        | 0-1 p1 send k a fail; 2-3 p3 poll k@0 info; 4-5 p2 assign k -> k@5
@@ -73,11 +74,14 @@ final class LogRulesTest {
           poll-skip                   | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@1 -> k:3=c
           poll-skip*                  | 4-5 p2 poll k@2 -> k:3=c
           nonmonotonic-poll           | 4-5 p2 poll k@0 -> k:0=a; 6-7 p2 poll k@1 -> k:0=a
+          nonmonotonic-poll           | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 poll k@1 -> k:; 6-7 p2 poll k@1 -> k:0=a
+          valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 poll k@1 -> k:; 6-7 p2 poll k@1 -> k:2=b
           nonmonotonic-poll*          | 4-5 p2 poll k@1 -> k:0=a
           valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 assign l -> l@0; 6-7 p2 poll k@0 -> k:0=a
           valid                       | 4-5 p2 poll k@0 -> k:0=a; 5-6 p2 rewind k -> k@0; 6-7 p2 poll k@0 -> k:0=a
           late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           poll-skip*                  | 4-6 p2 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
+          late-appearance* poll-skip* | 4-5 p2 poll k@0 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           late-appearance* poll-skip* | 4-9 p2 poll k@2 -> k:3=c; 4-5 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:3=c; 6-7 p3 poll k@2 -> k:2=b
           late-appearance* poll-skip* | 4-5 p2 poll k@2 -> k:3=c; 4-9 p4 poll k@2 -> k:2=b; 6-7 p3 poll k@2 -> k:2=b

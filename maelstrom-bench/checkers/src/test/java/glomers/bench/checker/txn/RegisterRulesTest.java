@@ -62,10 +62,13 @@ final class RegisterRulesTest {
           lost-write*            | a: w x 1; final b: r x null
           valid                  | a: w x 1 => unknown; final b: r x null
           valid                  | a: w x 1; final b: r x null; final2 b: r x 1
+          lost-write*            | a: w x 1; final b: r x 1; final c@n1: r x null
+          valid                  | a: w x 1; final b: r x 1; final c@n1: r x 1
           divergence*            | a: w x 1; b: w x 2; final a: r x 1; final c@n1: r x 2; final2 a: r x 1; final2 c@n1: r x 2
           valid                  | a: w x 1; b: w x 2; final a: r x 1; final c@n1: r x 2; final2 a: r x 2; final2 c@n1: r x 2
           valid                  | a: w x 1; b: w x 2; a: r x 1; c@n1: r x 2; final a: r x 1; final c@n1: r x 2
           unanswered-final-read* | a: w x 1, w y 1; final a: r x 1
+          unanswered-final-read* | a: w x 1; final a: r x null => unknown
           valid                  | a: w x 1, r y null; final a: r x 1
           """)
   void both_models_have_these_rules(String expected, String history) {
@@ -92,6 +95,15 @@ final class RegisterRulesTest {
   void only_read_committed_forbids_dirty_reads(String expected, String history) {
     assertThat(check("read-committed", Deaths.NONE, history)).isEqualTo(expected);
     assertThat(check("read-uncommitted", Deaths.NONE, history)).isEqualTo("valid");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0, valid", "n1, lost-write*"})
+  void an_excused_write_does_not_excuse_an_earlier_write_of_another_node(
+      String node, String expected) {
+    String history = "a@" + node + ": w x 1; b: w x 2; final c: r x null; final d@n1: r x null";
+
+    assertThat(check("read-committed", new Deaths(Map.of("n0", 18L)), history)).isEqualTo(expected);
   }
 
   @ParameterizedTest
