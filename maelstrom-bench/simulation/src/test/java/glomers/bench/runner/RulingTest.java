@@ -166,6 +166,17 @@ final class RulingTest {
   }
 
   @Test
+  void a_wrong_reply_in_the_second_simulator_is_not_refuted_by_processes() {
+    List<RunAttempt> earlier =
+        List.of(
+            simulated(Ending.REFUSED, Validity.UNKNOWN),
+            simulated(Ending.OVER_BUDGET, Validity.INVALID));
+    RunAttempt latest = simulated(Ending.COMPLETE, Validity.VALID);
+
+    assertThat(label(Ruling.after(earlier, latest, AllowedRuntimes.ALL))).isEqualTo("INVALID");
+  }
+
+  @Test
   void the_latest_failure_takes_precedence_over_that_of_a_truncated_simulation() {
     List<RunAttempt> earlier = List.of(simulated(Ending.OVER_BUDGET, Validity.INVALID));
 
@@ -250,6 +261,24 @@ final class RulingTest {
     assertThat(summary.validity()).isEqualTo(expected);
     assertThat(summary.findings()).containsExactly(finding);
     assertThat(summary.isEndedOverLimit()).isEqualTo(finding.equals("over-limit"));
+  }
+
+  /** Only the stricter rules forbid the invented value 7. */
+  @ParameterizedTest
+  @CsvSource({"all, INVALID", "maelstrom, UNKNOWN"})
+  void a_simulation_that_its_budget_ended_is_checked_by_its_own_rules(
+      String rules, Validity expected) {
+    RunRecord record =
+        RunRecord.ofEvents(
+            TestOptions.defaults("broadcast", 1).with("--rules " + rules),
+            new Scenes().succeeded(0, 0, "n0", "read", "null", "[7]").history(),
+            List.of(),
+            List.of(),
+            Optional.of(new RunRecord.Failure(false, "too much work")));
+    var run = new CheckedRun(record, RunChecker.check(record));
+
+    assertThat(RunSummary.ofTruncated(run, /* isOverLimit= */ false).validity())
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest

@@ -74,7 +74,9 @@ final class TallyTest {
                 "net",
                 Map.of("servers", Map.of("msgs-per-op", messages)),
                 "workload",
-                Map.of("stable-latencies", Map.of("0.5", median, "1", max))));
+                Map.of(
+                    "stable-latencies",
+                    Map.of("0.5", median, "0.95", 500, "0.99", 550, "1", max))));
 
     assertThat(Ruling.validityUnderLimits(Validity.VALID, metrics, limits)).isEqualTo(expected);
     assertThat(Ruling.validityUnderLimits(Validity.UNKNOWN, metrics, limits))

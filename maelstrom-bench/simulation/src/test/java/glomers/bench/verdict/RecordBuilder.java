@@ -27,6 +27,8 @@ final class RecordBuilder {
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
   OptionalDouble busyPart = OptionalDouble.empty();
   long setupMillis;
+  long duplicates;
+  long retries;
   private Optional<Traffic.DropPeriod> drops = Optional.empty();
 
   /** Records the first and the last dropped message, on the clock of the history. */
@@ -52,7 +54,7 @@ final class RecordBuilder {
         run.faults(),
         run.messages(),
         0,
-        new Traffic(counts, counts, missed, 0, 0, Map.of(), drops),
+        new Traffic(counts, counts, missed, duplicates, retries, Map.of(), drops),
         new RunRecord.Timing(
             setupMillis * MILLI,
             setupMillis * MILLI + run.timing().elapsedNanos(),

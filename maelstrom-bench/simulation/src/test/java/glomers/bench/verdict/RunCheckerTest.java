@@ -318,6 +318,18 @@ final class RunCheckerTest {
     assertThat(run.verdict(IDS, "--availability total")).startsWith("INVALID");
   }
 
+  @ParameterizedTest
+  @CsvSource({"500, 1, UNKNOWN", "1, 500, INVALID"})
+  void the_typical_latency_under_faults_is_the_median_whatever_the_order_of_the_replies(
+      int firstAndLastMillis, int middleMillis, String expected) {
+    List.of(firstAndLastMillis, middleMillis, firstAndLastMillis).forEach(this::replyAfter);
+    generate("timeout");
+    run.busyPart = OptionalDouble.of(1);
+    run.missed = Map.of(Fate.LOST, 1L);
+
+    assertThat(run.verdict(IDS, "--availability total")).startsWith(expected);
+  }
+
   /** Adds a request that gets a new ID. */
   private void replyAfter(long millis) {
     int index = run.events.history().size();
@@ -440,6 +452,15 @@ final class RunCheckerTest {
   }
 
   @Test
+  void one_reply_proves_an_anomaly_although_its_other_operation_timed_out() {
+    generate("timeout 1");
+
+    assertThat(WrongReplies.provenNanos(run.events.anomaly("G1b", "", 0, 1)))
+        .hasValue(run.events.history().getLast().completedNanos());
+    assertThat(WrongReplies.provenNanos(run.events.anomaly("G1b", "", 0))).isEmpty();
+  }
+
+  @Test
   void a_read_that_timed_out_after_a_loss_leaves_a_truncated_run_undecided() {
     run.events.succeeded(0, 0, "n0", "add", "1", "1").unanswered(10, 0, "n0", "read", "null");
     run.length = RunRecord.Length.TRUNCATED;
@@ -469,6 +490,24 @@ final class RunCheckerTest {
 
     assertThat(RunChecker.check(forgetful).anomalyCounts()).containsOnlyKeys("lost-commit");
     assertThat(RunChecker.check(paused).validity()).isEqualTo(Validity.VALID);
+  }
+
+  /** A commit that is delivered again can replace a later commit of a higher offset. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, --rules all, true",
+    "1, 0, --rules all, false",
+    "0, 1, --rules all, false",
+    "0, 0, --patience 10, false"
+  })
+  void commits_are_checked_only_if_each_message_is_delivered_once(
+      long duplicates, long retries, String options, boolean isChecked) {
+    run.duplicates = duplicates;
+    run.retries = retries;
+
+    RunVerdict verdict = RunChecker.check(run.build("kafka", options));
+
+    assertThat(verdict.results().containsKey("fault-free")).isEqualTo(isChecked);
   }
 
   @ParameterizedTest

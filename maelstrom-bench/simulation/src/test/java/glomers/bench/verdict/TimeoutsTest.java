@@ -80,6 +80,17 @@ final class TimeoutsTest {
     assertThat(verdict()).isEqualTo("VALID");
   }
 
+  @ParameterizedTest
+  @CsvSource({"kill, UNKNOWN", "clock, VALID"})
+  void a_restart_does_not_end_a_fault_of_another_kind(String fault, String expected) {
+    run.events
+        .fault(10, fault, true, "", "n0")
+        .fault(11, "kill", true, "", "n0")
+        .fault(12, "kill", false, "", "n0");
+
+    assertThat(verdict()).isEqualTo(expected);
+  }
+
   @Test
   void a_loss_at_an_unknown_time_excuses_no_timeout_in_the_final_phase() {
     run.missed = Map.of(Fate.LOST, 1L);
