@@ -244,6 +244,15 @@ final class ReplyCacheTest {
   }
 
   @Test
+  void restoring_a_request_in_progress_completes_it() {
+    cache.once(FIRST, () -> {});
+
+    cache.restore(idOf(FIRST), new AddOk());
+
+    assertThat(replyTo(FIRST)).isEqualTo(new AddOk());
+  }
+
+  @Test
   void a_snapshot_lists_the_completed_requests_in_order_with_or_without_a_reply() {
     replyTo(request("c2", /* msgId= */ 1));
     cache.restore(idOf(FIRST));

@@ -25,6 +25,7 @@ import glomers.core.runtime.wire.Inbound;
 import glomers.core.testing.NodeDriver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -104,6 +105,28 @@ final class RequestRulesTest {
   }
 
   @Test
+  void a_second_init_with_other_members_keeps_the_node_and_its_members() {
+    deliver("c0", 1, INIT);
+    Object node = host.node().orElseThrow();
+
+    deliver("c0", 2, new Init("n0", List.of("n0", "n1", "n2")));
+
+    assertThat(host.node()).containsSame(node);
+    assertThat(host.context().members()).isEqualTo(INIT.nodeIds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 1", "c1, 0"})
+  void a_peer_message_without_a_message_id_is_handled_only_if_a_node_sent_it(
+      String src, int count) {
+    deliver("c0", 1, INIT);
+
+    host.receive(new Inbound.Delivered(new Message<>(src, "n0", new Ping())));
+
+    assertThat(handled).hasSize(count);
+  }
+
+  @Test
   void requests_before_init_run_in_the_order_of_their_arrival() {
     List<Message<?>> early =
         List.of(
@@ -174,12 +197,25 @@ final class RequestRulesTest {
     assertThat(repliesTo("c2")).hasSize(1);
   }
 
+  /** The name's hash code and the ID have the same sum in both requests. */
   @Test
   void a_reply_is_not_mistaken_for_an_earlier_reply_to_a_client_with_a_similar_name_and_id() {
     deliver("c0", 1, INIT);
     reply(deliver("c1", 2, new Ask()));
 
     reply(message("c2", 1, new Ask()));
+
+    assertThat(repliesTo("c2")).containsExactly(DONE);
+  }
+
+  @Test
+  void the_latest_request_gets_one_reply_even_if_too_many_wait_to_be_remembered() {
+    deliver("c0", 1, INIT);
+    IntStream.range(0, 8_192).forEach(msgId -> deliver("c1", msgId, new Ask()));
+    Message<?> latest = deliver("c2", 1, new Ask());
+
+    reply(latest);
+    reply(latest);
 
     assertThat(repliesTo("c2")).containsExactly(DONE);
   }
@@ -335,6 +371,25 @@ final class RequestRulesTest {
 
     assertThat(results).singleElement().isInstanceOf(CallResult.Failed.class);
     assertThat(node.takeSent()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 1, 1", "n2, 1, 0", "n1, [], 0"})
+  void only_a_readable_response_of_the_callee_ends_a_call_and_no_response_resends_it(
+      String src, String value, int resultCount) {
+    deliver("c0", 1, new Init("n0", List.of("n0", "n1", "n2")));
+    sent.clear();
+    List<CallResult<Lossy>> results = new ArrayList<>();
+    host.context()
+        .call("n1", new Ping(), Lossy.class, RetryPolicy.once(Duration.ofSeconds(1)), results::add);
+    String body = "{'type':'lossy','in_reply_to':" + sent.getFirst().msgId().orElseThrow();
+    String json = "{'src':'" + src + "','dest':'n0','body':" + body + ",'visible':" + value + "}}";
+    byte[] line = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+
+    host.receive(new RecordingPlatform().codec().decode(line, 0, line.length));
+
+    assertThat(results).hasSize(resultCount);
+    assertThat(sent).hasSize(1);
   }
 
   @Test
