@@ -118,6 +118,15 @@ final class SetRulesTest {
             "stable-latencies", Map.of("0", 5L, "0.5", 15L, "0.95", 25L, "0.99", 25L, "1", 25L));
   }
 
+  @Test
+  void values_with_equal_latencies_each_count_toward_the_median() {
+    String history = "n0 +1; n1 []; n0 +2; n0 +3; n1 [1,2,3]";
+
+    assertThat(CHECKER.check(ShortHistories.parse(history)).figures())
+        .containsEntry(
+            "stable-latencies", Map.of("0", 0L, "0.5", 0L, "0.95", 5L, "0.99", 5L, "1", 5L));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"n0 +7; n0 [7,8]", "n0 +7; n0 []; n0 [7]"})
   void an_anomaly_names_the_wrong_read_that_proves_it(String text) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * nearest ones that do not.
  */
 final class RegisterRulesTest {
-  private static String check(String model, Deaths excuses, String history) {
-    TxnChecker checker = TxnChecker.ofModels(List.of(model)).excusing(excuses);
+  private static String check(String models, Deaths excuses, String history) {
+    TxnChecker checker = TxnChecker.ofModels(List.of(models.split(","))).excusing(excuses);
     List<Operation> operations = TextHistory.parse(history.replace("; ", "\n"));
     Verdict verdict = checker.check(operations);
     assertThat(verdict.anomalies())
@@ -95,6 +95,15 @@ final class RegisterRulesTest {
   void only_read_committed_forbids_dirty_reads(String expected, String history) {
     assertThat(check("read-committed", Deaths.NONE, history)).isEqualTo(expected);
     assertThat(check("read-uncommitted", Deaths.NONE, history)).isEqualTo("valid");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "null, false"})
+  void the_strongest_of_several_required_models_decides(String secondRead, boolean isValid) {
+    String history = "a: w x 1, w y 1; b: r x 1, r y " + secondRead;
+
+    assertThat(check("read-committed,read-atomic", Deaths.NONE, history).equals("valid"))
+        .isEqualTo(isValid);
   }
 
   @ParameterizedTest
