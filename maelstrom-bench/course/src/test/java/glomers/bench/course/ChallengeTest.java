@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -42,6 +43,30 @@ final class ChallengeTest {
     assertThat(Course.select("all")).hasSize(14);
     assertThat(Course.select("5")).map(Challenge::id).containsExactly("5a", "5b", "5c");
     assertThat(challenge("6b").scenarios()).containsOnlyKeys("6b", "6b-partition");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3c, ''",
+    "3d, --messages-per-operation 30 --median-millis 400 --max-millis 600",
+    "3e, --messages-per-operation 20 --median-millis 1000 --max-millis 2000"
+  })
+  void a_challenge_has_the_limits_of_the_course(String id, String limits) {
+    assertThat(String.join(" ", challenge(id).limits().words())).isEqualTo(limits);
+  }
+
+  @Test
+  void a_scenario_whose_partitions_may_be_harmless_runs_several_times() {
+    assertThat(challenge("3c").runs()).isEqualTo(3);
+    assertThat(challenge("3c").editorRuns()).isEqualTo(20);
+  }
+
+  @Test
+  void the_second_scenario_of_a_challenge_is_its_hardest() {
+    Challenge challenge = challenge("6b");
+
+    assertThat(challenge.hardest()).isEqualTo(challenge.scenarios().get("6b-partition"));
+    assertThat(challenge.toleratesPartitions()).isTrue();
   }
 
   @Test

@@ -171,7 +171,10 @@ final class RulingTest {
         List.of(
             simulated(Ending.REFUSED, Validity.UNKNOWN),
             simulated(Ending.OVER_BUDGET, Validity.INVALID));
-    RunAttempt latest = simulated(Ending.COMPLETE, Validity.VALID);
+    RunAttempt latest =
+        simulated(Ending.COMPLETE, Validity.VALID)
+            .ofProcesses(
+                SCHEDULED, Ending.COMPLETE, new RunAttempt.Load(0.1, false, Competition.NONE));
 
     assertThat(label(Ruling.after(earlier, latest, AllowedRuntimes.ALL))).isEqualTo("INVALID");
   }

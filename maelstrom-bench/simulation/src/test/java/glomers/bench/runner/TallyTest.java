@@ -40,6 +40,20 @@ final class TallyTest {
     assertThat(verdict(runs, true)).isEqualTo(ofSearch);
   }
 
+  @Test
+  void a_search_that_follows_a_scenario_still_tolerates_its_own_limits() {
+    var valid =
+        new RunSummary(1, Validity.VALID, true, Set.of(), "", RunMetrics.NONE, Optional.empty());
+    RunSummary outOfTime = RunSummary.unfinished(2, RunSummary.OUT_OF_TIME, "");
+    var tally = new Tally();
+
+    tally.add(valid, Validity.VALID, /* isExploratory= */ false);
+    tally.add(valid, Validity.VALID, /* isExploratory= */ true);
+    tally.add(outOfTime, Validity.UNKNOWN, /* isExploratory= */ true);
+
+    assertThat(tally.validity()).isEqualTo(Validity.VALID);
+  }
+
   private static Validity verdict(String runs, boolean isSearch) {
     var tally = new Tally();
     for (String run : runs.split(" ")) {

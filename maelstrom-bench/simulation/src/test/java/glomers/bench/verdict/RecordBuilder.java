@@ -1,6 +1,7 @@
 package glomers.bench.verdict;
 
 import glomers.bench.fixture.Scenes;
+import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.network.Traffic;
@@ -29,6 +30,8 @@ final class RecordBuilder {
   long setupMillis;
   long duplicates;
   long retries;
+  long receivedMessages = 6;
+  List<ConnectedPeriod> majorities = List.of();
   private Optional<Traffic.DropPeriod> drops = Optional.empty();
 
   /** Records the first and the last dropped message, on the clock of the history. */
@@ -47,7 +50,7 @@ final class RecordBuilder {
 
   RunRecord build(String workload, String options) {
     RunRecord run = events.run();
-    var counts = new Counts(6, 6, 600);
+    var counts = new Counts(6, receivedMessages, 600);
     return new RunRecord(
         TestOptions.defaults(workload, 2).with(options),
         run.history(),
@@ -59,7 +62,7 @@ final class RecordBuilder {
             setupMillis * MILLI,
             setupMillis * MILLI + run.timing().elapsedNanos(),
             busyPart,
-            List.of(),
+            majorities,
             List.of(),
             run.timing().memoryLosses(),
             length),

@@ -10,6 +10,7 @@ import glomers.bench.checker.Subject;
 import glomers.bench.checker.UniqueIdsChecker;
 import glomers.bench.client.Invocation;
 import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -365,6 +367,49 @@ final class RunCheckerTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"REFUSED, true", "CRASHED, true", "PRECONDITION_FAILED, false"})
+  void slowness_may_explain_a_quick_error_unless_the_data_caused_it(
+      Operation.ErrorKind error, boolean expected) {
+    failWith(error);
+    RunRecord record = run.build(IDS, ALL_RULES);
+
+    assertThat(SmallMachine.mayExplain(record, RunChecker.check(record), RuleSet.ALL))
+        .isEqualTo(expected);
+  }
+
+  /** Adds a first request that gets an error at once. */
+  private void failWith(Operation.ErrorKind error) {
+    run.events
+        .history()
+        .add(
+            new Operation(
+                0,
+                0,
+                "n0",
+                "generate",
+                Json.nothing(),
+                0,
+                Operation.Outcome.INFO,
+                1,
+                Json.nothing(),
+                error,
+                "no id",
+                0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ALL_RULES, MAELSTROM_RULES})
+  void slowness_explains_only_the_rule_set_that_a_run_has_failed(String options) {
+    replyAfter(500);
+    run.waiting = Map.of("n0", "an acknowledgement");
+    RunRecord record = run.build(IDS, options);
+    RunVerdict verdict = RunChecker.check(record);
+
+    assertThat(SmallMachine.mayExplain(record, verdict, RuleSet.ALL)).isTrue();
+    assertThat(SmallMachine.mayExplain(record, verdict, RuleSet.MAELSTROM)).isFalse();
+  }
+
   @Test
   void slowness_does_not_explain_an_abort() {
     generate("timeout");
@@ -401,22 +446,7 @@ final class RunCheckerTest {
 
   @Test
   void a_malformed_reply_is_a_rejection_even_in_a_truncated_run() {
-    run.events
-        .history()
-        .add(
-            new Operation(
-                0,
-                0,
-                "n0",
-                "generate",
-                Json.nothing(),
-                0,
-                Operation.Outcome.INFO,
-                1,
-                Json.nothing(),
-                Operation.ErrorKind.MALFORMED_REPLY,
-                "no id",
-                0));
+    failWith(Operation.ErrorKind.MALFORMED_REPLY);
     run.length = RunRecord.Length.TRUNCATED;
 
     assertThat(run.verdict(IDS, ALL_RULES)).isEqualTo("INVALID never-ok malformed-reply");
@@ -461,6 +491,14 @@ final class RunCheckerTest {
   }
 
   @Test
+  void an_earlier_reply_does_not_prove_an_anomaly_that_also_needs_a_final_read() {
+    generate("1 2");
+    run.inFinalRound(1);
+
+    assertThat(WrongReplies.prove(run.events.anomaly("incomplete-node", "", 0, 1))).isFalse();
+  }
+
+  @Test
   void a_read_that_timed_out_after_a_loss_leaves_a_truncated_run_undecided() {
     run.events.succeeded(0, 0, "n0", "add", "1", "1").unanswered(10, 0, "n0", "read", "null");
     run.length = RunRecord.Length.TRUNCATED;
@@ -476,6 +514,16 @@ final class RunCheckerTest {
 
     assertThat(run.verdict(IDS, "--availability total " + ALL_RULES)).startsWith("INVALID");
     assertThat(run.verdict(IDS, "--availability total " + MAELSTROM_RULES)).startsWith("VALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, VALID", "2, INVALID never-ok"})
+  void a_function_must_succeed_in_an_operation_that_maelstrom_would_invoke(
+      int round, String expected) {
+    generate("abort 1");
+    run.inFinalRound(round);
+
+    assertThat(run.verdict(IDS, MAELSTROM_RULES)).isEqualTo(expected);
   }
 
   @Test
@@ -524,6 +572,27 @@ final class RunCheckerTest {
             .run(RunObserver.NONE);
 
     assertThat(RunChecker.check(slow, true, _ -> {}).anomalyCounts()).containsKey(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, INVALID stalled", "4, VALID"})
+  void a_recovery_deadline_does_not_lift_the_limit_on_stalls(int maxSeconds, String expected) {
+    run.events
+        .unanswered(0, 0, "n0", "generate", "null")
+        .succeeded(3_000, 1, "n0", "generate", "null", "1");
+    run.majorities = List.of(new ConnectedPeriod(Set.of("n0", "n1"), 0, Long.MAX_VALUE));
+
+    assertThat(run.verdict(IDS, "--recovery-deadline 5 --max-stall " + maxSeconds))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void lost_messages_and_unsuccessful_operations_count_toward_the_messages_per_operation() {
+    generate("1 abort timeout");
+    run.receivedMessages = 3; // of 6
+
+    assertThat(RunChecker.check(run.build(IDS, ALL_RULES)).metrics().messagesPerOperation())
+        .hasValue(2);
   }
 
   @Test

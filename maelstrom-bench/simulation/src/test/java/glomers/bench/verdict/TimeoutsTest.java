@@ -109,9 +109,10 @@ final class TimeoutsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n0, VALID", "n1, UNKNOWN"})
-  void only_a_later_reply_of_the_same_node_rules_out_a_deadlock(String node, String expected) {
-    run.events.succeeded(7_000, 1, node, "generate", "null", "2");
+  @CsvSource({"n0, generate, VALID", "n1, generate, UNKNOWN", "n0, read, UNKNOWN"})
+  void only_a_later_reply_of_the_same_node_and_type_rules_out_a_deadlock(
+      String node, String function, String expected) {
+    run.events.succeeded(7_000, 1, node, function, "null", "2");
 
     assertThat(verdict()).isEqualTo(expected);
   }
