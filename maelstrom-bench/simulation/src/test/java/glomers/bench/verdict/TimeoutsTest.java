@@ -59,15 +59,17 @@ final class TimeoutsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CUT, UNKNOWN", "LOST, VALID"})
-  void between_two_partitions_only_random_loss_excuses_a_timeout(Fate fate, String expected) {
+  @CsvSource({"CUT, random, UNKNOWN", "LOST, random, VALID", "CUT, adaptive, VALID"})
+  void between_two_partitions_only_random_loss_or_an_adaptive_nemesis_excuses_a_timeout(
+      Fate fate, String timing, String expected) {
     for (int start : List.of(10, 8_000)) {
       run.events.fault(start, "partition", true, "", "n0");
       run.events.fault(start + 2, "partition", false, "", "n0");
     }
     run.dropped(fate, 10, 8_000);
+    String options = "--rules maelstrom --nemesis partition --nemesis-timing " + timing;
 
-    assertThat(verdict()).isEqualTo(expected);
+    assertThat(run.verdict("unique-ids", options)).isEqualTo(expected);
   }
 
   @Test
