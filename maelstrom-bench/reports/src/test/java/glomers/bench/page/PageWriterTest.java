@@ -99,8 +99,9 @@ final class PageWriterTest {
 
   @Test
   void the_sections_are_hidden_until_the_data_has_loaded() throws IOException {
+    // AssertJ's containsSubsequence takes seconds for a string of this length.
     assertThat(PageWriter.html(Pages.large(folder, 2, 1), OptionalDouble.empty()))
-        .containsSubsequence("<main hidden>", "What went wrong", "</main>");
+        .containsPattern("(?s)<main hidden>.*What went wrong.*</main>");
   }
 
   @Test
