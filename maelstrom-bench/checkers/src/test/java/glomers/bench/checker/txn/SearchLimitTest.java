@@ -13,18 +13,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that a search which gives up leaves its models undecided. */
 final class SearchLimitTest {
   /**
-   * Every cycle has two anti-dependencies, so the search for a G-single follows the whole chain
-   * from each reader in vain.
+   * Every cycle has two anti-dependencies, so the search for a G-single finds none. From each
+   * transaction of d, it visits the anti-dependencies from all transactions of b to all of c, so
+   * its work is cubic in the size.
    */
   @ParameterizedTest
-  @CsvSource({"2, VALID", "1700, UNKNOWN"})
+  @CsvSource({"2, VALID", "180, UNKNOWN"})
   void a_cycle_search_proves_a_model_only_if_it_finishes(int size, Outcome expected) {
-    StringBuilder text = new StringBuilder("a: w x 1, w k0 1\n");
-    for (int link = 0; link < size; link++) {
-      text.append("a: r k" + link + " 1, w k" + (link + 1) + " 1\n");
+    StringBuilder text = new StringBuilder("a: w x 1\n");
+    for (int value = 0; value < size; value++) {
+      text.append("b: r x 1, r y null\n");
+      text.append("c: w y " + value + "\n");
+      text.append("d: r y " + value + ", r x null\n");
     }
-    text.append("a: r k" + size + " 1, r y null\nb: w y 1\n");
-    text.append("reader: r y 1, r x null\n".repeat(size));
     TxnHistory history = new TxnHistory(TextHistory.parse(text.toString()), false);
     List<Edge> edges = new Dependencies(history).versions().edges;
     ConsistencyModel model = ConsistencyModel.named("consistent-view");
