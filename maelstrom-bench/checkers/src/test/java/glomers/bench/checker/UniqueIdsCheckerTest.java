@@ -1,8 +1,13 @@
 package glomers.bench.checker;
 
+import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Histories;
+import glomers.bench.history.Operation;
+import glomers.bench.history.Operation.Outcome;
+import glomers.bench.json.Json;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class UniqueIdsCheckerTest {
@@ -17,5 +22,28 @@ final class UniqueIdsCheckerTest {
     assertThat(new UniqueIdsChecker().check(history.list()).anomalies())
         .extracting(Anomaly::description)
         .containsExactly("n1 returned 7 at 0.001 s, and n0 returned it again at 0.003 s");
+  }
+
+  @Test
+  void an_id_that_one_client_receives_twice_is_a_duplicate() {
+    List<Operation> history = List.of(generatedForClient0(0, "a"), generatedForClient0(1, "a"));
+
+    assertThat(findings(new UniqueIdsChecker().check(history))).isEqualTo("duplicate-id");
+  }
+
+  /** Builds the operation directly, because {@link Histories} never reuses a client. */
+  private static Operation generatedForClient0(int index, String id) {
+    return new Operation(
+        index,
+        0,
+        "n0",
+        "generate",
+        Json.nothing(),
+        index,
+        Outcome.OK,
+        index,
+        Json.text(id),
+        "",
+        false);
   }
 }
