@@ -88,6 +88,12 @@ public final class StoreServer implements AutoCloseable {
           "log",
           TEXT);
 
+  static {
+    // The JDK's server writes the headers and a large body separately. Nagle's algorithm would hold
+    // back the body until the client's delayed acknowledgement of the headers.
+    System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+  }
+
   private final HttpServer server;
   private final String name;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
