@@ -17,7 +17,7 @@ final class SearchLimitTest {
   /**
    * Every cycle has two anti-dependencies, so the search for a G-single finds none. From each
    * transaction of session d, it visits and rejects all size² anti-dependencies from session b to
-   * session c. A size of 170 is the smallest that exceeds its limit.
+   * session c. The search exceeds its limit if the size is 170 or more.
    */
   @ParameterizedTest
   @CsvSource({"60, VALID", "170, UNKNOWN"})
