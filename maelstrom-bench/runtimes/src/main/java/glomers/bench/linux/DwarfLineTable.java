@@ -3,6 +3,7 @@ package glomers.bench.linux;
 import static glomers.bench.linux.ElfFile.signed;
 import static glomers.bench.linux.ElfFile.unsigned;
 
+import glomers.bench.node.origin.OwnCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,17 +13,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads the source lines of a Rust, C or C++ program that was built with debug information. Section
  * numbers refer to the DWARF 5 standard; versions 2 to 4 are read too.
  */
 final class DwarfLineTable {
-
-  private static final Pattern LIBRARY =
-      Pattern.compile(
-          "/(usr/(include|lib|share|local|src/rustc-[^/]+)|rustc|rust/deps)/.*|(?!/).*|.*/(\\.?cargo/(registry|git)|\\.rustup|vendor|_deps|include/c\\+\\+)/.*");
 
   // Attributes (section 7.5.4), and the columns of a line table's file list (section 7.22).
   private static final int AT_STMT_LIST = 0x10;
@@ -83,7 +79,7 @@ final class DwarfLineTable {
    * counts as a library's, because a compiler records absolute paths unless it remaps them.
    */
   static boolean isLibrary(String path) {
-    return LIBRARY.matcher(path).matches();
+    return !path.startsWith("/") || !OwnCode.contains(path);
   }
 
   /**

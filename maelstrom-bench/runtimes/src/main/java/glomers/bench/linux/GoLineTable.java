@@ -1,5 +1,7 @@
 package glomers.bench.linux;
 
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.OwnCode;
 import glomers.bench.program.StackFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -218,16 +220,14 @@ final class GoLineTable {
 
   private StackFrame frame(int function, int nameOffset, long address) {
     String name = ElfFile.string(table, table.getInt(FUNCTION_NAMES) + nameOffset);
+    var frame =
+        new Origin.Frame(
+            fileName(function, valueAt(function, FILE_TABLE, address)),
+            valueAt(function, LINE_TABLE, address),
+            name);
     // The compiler generates wrappers for go statements and method values.
-    boolean isOwn = own.matcher(name).matches() && !name.contains(".gowrap");
-    String file = isOwn ? fileName(function, valueAt(function, FILE_TABLE, address)) : "";
-    return new StackFrame(
-        name,
-        file.endsWith(".go")
-            ? file.substring(file.lastIndexOf('/') + 1)
-                + ":"
-                + valueAt(function, LINE_TABLE, address)
-            : "");
+    boolean isWrapper = name.contains(".gowrap") || !frame.file().endsWith(".go");
+    return new StackFrame(name, !isWrapper && OwnCode.contains(frame) ? frame.place() : "");
   }
 
   /**
@@ -308,6 +308,9 @@ final class GoLineTable {
   }
 
   private String fileName(int function, int index) {
+    if (index < 0) {
+      return "";
+    }
     int offset =
         table.getInt(
             table.getInt(UNIT_FILES) + Integer.BYTES * (table.getInt(function + UNIT) + index));

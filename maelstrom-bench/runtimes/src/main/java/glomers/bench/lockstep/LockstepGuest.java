@@ -8,6 +8,7 @@ import glomers.bench.node.StreamGuest;
 import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.OriginLog;
+import glomers.bench.node.origin.OwnCode;
 import glomers.bench.program.ThreadDecisions;
 import glomers.bench.text.PlainText;
 import java.io.BufferedInputStream;
@@ -39,9 +40,6 @@ final class LockstepGuest extends StreamGuest {
   /** Matches the stack of a Python thread that is waiting for its turn. */
   private static final Pattern WAITING_THREAD =
       Pattern.compile("first\\):\n.*lockstep/threads\\.py\", line \\d+ in (until|run)\n");
-
-  private static final Pattern LIBRARIES =
-      Pattern.compile("/(node_modules|site-packages|lockstep)/");
 
   /**
    * The properties of a node's simulated machine that differ between runs.
@@ -290,7 +288,7 @@ final class LockstepGuest extends StreamGuest {
       while (!isWaiting && line.find()) {
         Path file = Path.of(line.group(1));
         String place = " in " + file.getFileName() + ":" + line.group(2);
-        if (file.startsWith(program.getParent()) && !LIBRARIES.matcher(line.group(1)).find()) {
+        if (file.startsWith(program.getParent()) && OwnCode.contains(line.group(1))) {
           return place;
         }
         innermost = innermost.isEmpty() ? place : innermost;

@@ -1,6 +1,7 @@
 package glomers.bench.node.log;
 
 import glomers.bench.node.origin.Origin.Frame;
+import glomers.bench.node.origin.OwnCode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ public record DataRace(Access earlier, Access later, boolean isWithSetup) {
   }
 
   private boolean hasOwnLines() {
-    return ExceptionFinder.isOwnGoCode(earlier.frame) && ExceptionFinder.isOwnGoCode(later.frame);
+    return OwnCode.contains(earlier.frame) && OwnCode.contains(later.frame);
   }
 
   private boolean isLocatedBy(DataRace other) {

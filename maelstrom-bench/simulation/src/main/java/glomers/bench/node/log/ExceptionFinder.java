@@ -2,6 +2,7 @@ package glomers.bench.node.log;
 
 import glomers.bench.json.JsonSummary;
 import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.OwnCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,23 +37,14 @@ public final class ExceptionFinder {
   /** The heading of the stack that JavaScript's {@code console.trace} prints. */
   private static final Pattern CONSOLE_TRACE = Pattern.compile("Trace(?:: .*)?");
 
+  /** A Java frame has no path, so its package has to show that it belongs to a library. */
   private static final Pattern AT =
       Pattern.compile(
-          "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|glomers\\.bench\\.node\\.|(?:.*\\()?node:"
-              + "|.*/(?:node_modules|lockstep|maelstrom-bench-\\d[^/]*/javascript)/).*?([^\\s()/:]+:\\d+)(?::\\d+)?\\)?");
+          "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|glomers\\.bench\\.node\\.)"
+              + "(?:async |.*? \\()?(?:file://)?(.*?([^\\s()/:]+:\\d+))(?::\\d+)?\\)?");
 
   /** Go prints the function of a frame on one line, and its file on the next. */
-  private static final Pattern GO_FUNCTION =
-      Pattern.compile("(?:created by )?(\\S+\\.\\S+|panic\\().*");
-
-  private static final Pattern GO_LIBRARY_FUNCTION =
-      Pattern.compile(
-          "panic\\(|(?:runtime|internal|sync|reflect|encoding|strconv|strings|bytes|bufio|fmt|io|log|math|os|sort"
-              + "|slices|maps|iter|time|context|container|crypto|errors|net|regexp|syscall|text|unicode|hash"
-              + "|github\\.com/jepsen-io/maelstrom)[./]");
-
-  private static final Pattern GO_AT =
-      Pattern.compile("\\t(?!.*(?:/pkg/mod/|/vendor/|@v\\d))(?:.*/)?(.+\\.go:\\d+).*");
+  private static final Pattern GO_AT = Pattern.compile("\\t(.+\\.go):(\\d{1,9}).*");
 
   /** Python prints the stack first, innermost frame last. */
   private static final Pattern PYTHON =
@@ -65,8 +57,7 @@ public final class ExceptionFinder {
   private static final Pattern PYTHON_GROUP = Pattern.compile("^ +\\| ");
 
   private static final Pattern PYTHON_AT =
-      Pattern.compile(
-          "\\s+File \"(?!.*/(?:lib/python|lib64/python|site-packages/|python/lockstep/))(?:.*/)?(.+?)\", line (\\d+).*");
+      Pattern.compile("\\s+File \"((?:.*/)?(.+?))\", line (\\d+).*");
 
   /** A syntax error has a location but no stack trace. */
   private static final Pattern PYTHON_SYNTAX =
@@ -76,15 +67,10 @@ public final class ExceptionFinder {
       Pattern.compile("(?:.*/)?([^/\\s]+\\.[cm]?[jt]s:\\d+)");
 
   private static final Pattern RUST =
-      Pattern.compile("thread .* panicked at (?:'(.*)', )?(.*/)?([^/]+:\\d+):\\d+:?");
-
-  /** The directories of Rust's standard library and of dependencies. */
-  private static final Pattern RUST_LIBRARY =
-      Pattern.compile(
-          "^/rustc/|^/usr/(?:src|share)/|^library/|cargo/(?:registry|git)/|/\\.rustup/|(?:^|/)vendor/");
+      Pattern.compile("thread .* panicked at (?:'(.*)', )?(.*/|)([^/]+:\\d+):\\d+:?");
 
   private static final Pattern RUBY =
-      Pattern.compile("(.*/)?([^/]+\\.rb:\\d+):in .*?: (.* \\(\\S+\\))");
+      Pattern.compile("(.*/|)([^/]+\\.rb:\\d+):in .*?: (.* \\(\\S+\\))");
 
   /**
    * Keywords for a cheap prefilter. A line can belong to a stack trace only if it is indented, ends
@@ -153,20 +139,22 @@ public final class ExceptionFinder {
     }
     Matcher match;
     if (isWhatNext) {
-      if ((match = PYTHON_AT.matcher(line)).matches()) {
-        place = match.group(1) + ":" + match.group(2);
+      if ((match = PYTHON_AT.matcher(line)).matches() && OwnCode.contains(match.group(1))) {
+        place = match.group(2) + ":" + match.group(3);
         placeLine = line;
       } else if (!line.startsWith(" ") && !line.isEmpty()) {
         found(line, place);
       }
-    } else if (!what.isEmpty() && (match = AT.matcher(line)).matches()) {
+    } else if (!what.isEmpty()
+        && (match = AT.matcher(line)).matches()
+        && OwnCode.contains(match.group(1))) {
       placeLine = line;
-      found(what, match.group(1));
+      found(what, match.group(2));
     } else if (!what.isEmpty() && LogLine.isStackFrame(line)) {
       hasStack |= !line.isBlank();
-      if ((match = GO_AT.matcher(line)).matches() && isOwnGoFunction(above)) {
+      if (ownGoFrame(above, line).orElse(null) instanceof Origin.Frame frame) {
         placeLine = line;
-        found(what, match.group(1));
+        found(what, frame.place());
       }
     } else if ((match = WHAT.matcher(line)).matches()) {
       begin(match.group(1));
@@ -183,31 +171,22 @@ public final class ExceptionFinder {
       place = match.group(1);
       placeLine = line;
     } else if ((match = RUBY.matcher(line)).matches()) {
-      boolean isLibrary = match.group(1) != null && match.group(1).contains("/lib/ruby/");
-      found(match.group(3), isLibrary ? "" : match.group(2));
+      found(match.group(3), OwnCode.contains(match.group(1)) ? match.group(2) : "");
     } else if ((match = RUST.matcher(line)).matches()) {
       isWhatNext = true;
-      place =
-          match.group(2) != null && RUST_LIBRARY.matcher(match.group(2)).find()
-              ? ""
-              : match.group(3);
+      place = OwnCode.contains(match.group(2)) ? match.group(3) : "";
       if (match.group(1) != null) {
         found(match.group(1), place);
       }
     }
   }
 
-  /**
-   * Returns whether a frame of a Go program is neither in the standard library nor in a dependency.
-   */
-  static boolean isOwnGoCode(Origin.Frame frame) {
-    return isOwnGoFunction(frame.function())
-        && GO_AT.matcher("\t" + frame.file() + ":" + frame.line()).matches();
-  }
-
-  private static boolean isOwnGoFunction(String line) {
-    Matcher function = GO_FUNCTION.matcher(line);
-    return function.matches() && !GO_LIBRARY_FUNCTION.matcher(function.group(1)).lookingAt();
+  private static Optional<Origin.Frame> ownGoFrame(String functionLine, String fileLine) {
+    String function = functionLine.replaceFirst("^created by ", "");
+    return Optional.of(GO_AT.matcher(fileLine))
+        .filter(Matcher::matches)
+        .map(at -> new Origin.Frame(at.group(1), Integer.parseInt(at.group(2)), function))
+        .filter(OwnCode::contains);
   }
 
   /**

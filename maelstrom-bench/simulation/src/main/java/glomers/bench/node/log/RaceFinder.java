@@ -2,6 +2,7 @@ package glomers.bench.node.log;
 
 import glomers.bench.node.log.DataRace.Access;
 import glomers.bench.node.origin.Origin.Frame;
+import glomers.bench.node.origin.OwnCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,6 @@ public final class RaceFinder {
 
   private static Access access(boolean isWrite, List<Frame> stack) {
     return new Access(
-        isWrite,
-        stack.stream().filter(ExceptionFinder::isOwnGoCode).findFirst().orElse(stack.getFirst()));
+        isWrite, stack.stream().filter(OwnCode::contains).findFirst().orElse(stack.getFirst()));
   }
 }

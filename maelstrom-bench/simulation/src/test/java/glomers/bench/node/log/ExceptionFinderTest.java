@@ -2,9 +2,14 @@ package glomers.bench.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExceptionFinderTest {
@@ -168,6 +173,45 @@ final class ExceptionFinderTest {
                 \t/home/me/src/glomers/internal/store/store.go:41 +0x2d
                 """))
         .isEqualTo("fatal error: sync: unlock of unlocked mutex at store.go:41");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/opt/go/libexec/src/maps/iter.go, /home/me/echo/main.go",
+    "maps/iter.go, echo/main.go",
+    "maps/iter.go, ./main.go"
+  })
+  void library_code_that_go_has_inlined_into_the_program_is_skipped(String inlined, String own) {
+    assertThat(
+            firstIn(
+                "panic: nil map\n\ngoroutine 1 [running]:\nmain.remember.Insert[...].func1(...)\n\t"
+                    + inlined
+                    + ":52\nmain.remember()\n\t"
+                    + own
+                    + ":13 +0x2d\n"))
+        .isEqualTo("panic: nil map at main.go:13");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log/append.go", "src/log/append.go", "src/internal/log/append.go"})
+  void a_go_package_may_have_the_name_of_a_standard_one(String path, @TempDir Path project)
+      throws IOException {
+    Path file = project.resolve(path);
+    Files.createDirectories(file.getParent());
+    Files.createFile(file);
+
+    assertThat(firstIn("panic: full\n\ngoroutine 1 [running]:\nlog.Append()\n\t" + file + ":7\n"))
+        .isEqualTo("panic: full at append.go:7");
+  }
+
+  @Test
+  void a_go_toolchain_is_recognized_in_any_folder(@TempDir Path toolchain) throws IOException {
+    Files.createFile(Files.createDirectories(toolchain.resolve("src/runtime")).resolve("proc.go"));
+    Path file = Files.createDirectories(toolchain.resolve("src/log")).resolve("log.go");
+    Files.createFile(file);
+
+    assertThat(firstIn("panic: full\n\ngoroutine 1 [running]:\nlog.Panic()\n\t" + file + ":7\n"))
+        .isEqualTo("panic: full");
   }
 
   @Test

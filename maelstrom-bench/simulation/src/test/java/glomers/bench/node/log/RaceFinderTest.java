@@ -46,7 +46,10 @@ final class RaceFinderTest {
 
   @Test
   void a_report_that_lacks_an_own_line_yields_to_one_that_has_both() {
-    String withoutCaller = REPORT.replace("main.(*server).read()", "runtime.mapiterinit()");
+    String withoutCaller =
+        REPORT
+            .replace("main.(*server).read()", "runtime.mapiterinit()")
+            .replace("/Users/a b/node/main.go:31", "/usr/local/go/src/runtime/map.go:877");
 
     assertThat(races(withoutCaller)).hasSize(1);
     assertThat(races(withoutCaller + REPORT)).isEqualTo(races(REPORT));
