@@ -137,15 +137,20 @@ public record RunVerdict(
   }
 
   /**
-   * Counts, by type, the anomalies that are neither listed as reasons nor restate the first one.
+   * Counts, by type, the anomalies that are not listed as reasons; empty if all of them only
+   * restate the first one.
    */
   public Map<String, Long> unlistedCounts() {
-    List<Anomaly> listed = listedAnomalies();
+    List<Anomaly> reported = listedAnomalies();
+    long covered =
+        anomalies.stream().filter(one -> reported.contains(one) || restatesFirst(one)).count();
+    if (covered == anomalyCounts.values().stream().mapToLong(Long::longValue).sum()) {
+      return Map.of();
+    }
     Map<String, Long> counts = new LinkedHashMap<>(anomalyCounts);
-    anomalies.stream()
-        .filter(one -> listed.contains(one) || restatesFirst(one))
-        .forEach(one ->
-            counts.computeIfPresent(one.type(), (_, count) -> count == 1 ? null : count - 1));
+    for (Anomaly listed : reported) {
+      counts.computeIfPresent(listed.type(), (_, count) -> count == 1 ? null : count - 1);
+    }
     return counts;
   }
 
