@@ -201,8 +201,7 @@ final class LearnerProgram {
         shrunk
             .map(Shrunk::run)
             .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.spec()));
-    String report =
-        String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
+    String report = String.join("\n", Summary.findings(run.verdict(), run.record()));
     ObjectNode json =
         Json.object().put("cause", cause(run)).put("report", report.replaceAll("(?m)^  ", ""));
     FailureKinds.of(run.verdict()).forEach(json.putArray("kinds")::add);

@@ -63,7 +63,7 @@ public final class Excerpt {
   }
 
   /** Returns the length of the common prefix of two lists. */
-  public static int commonLength(JsonNode list, JsonNode other) {
+  private static int commonLength(JsonNode list, JsonNode other) {
     int common = 0;
     while (common < list.size() && list.path(common).equals(other.path(common))) {
       common++;

@@ -48,7 +48,7 @@ final class SourceLinesTest {
             REPLY);
     StoredRun stored = StoredRun.read(folder.resolve("store/latest"));
     CheckedRun run = CheckedRun.check(stored.record(stored.options().orElseThrow()), _ -> {});
-    assertThat(run.trace().snippets().getFirst().lines(2).getLast()).contains(REPLY);
+    assertThat(run.trace().snippets().getFirst().briefLines().getLast()).contains(REPLY);
     TracedMessage reply = stored.messages().getLast();
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);
   }

@@ -97,8 +97,7 @@ final class OriginsTest {
           });
     }
     CheckedRun checked = CheckedRun.check(run, _ -> {});
-    assertThat(
-            String.join("\n", Summary.findings(checked.verdict(), run, Summary.MAX_FINDING_LINES)))
+    assertThat(String.join("\n", Summary.findings(checked.verdict(), run)))
         .contains("--> " + lineWith("wait", source), "had last received “error 20")
         .containsPattern("(?m)\\| .*(//|#) wait$");
   }
@@ -154,7 +153,7 @@ final class OriginsTest {
             "\uFEFFimport sys\r\nfor line in sys.stdin:\r\n\tprint('débug', flush=True)\r\n");
     RunSpec test = test(source);
 
-    assertThat(CheckedRun.check(replay(test), _ -> {}).trace().snippets().getFirst().lines(2))
+    assertThat(CheckedRun.check(replay(test), _ -> {}).trace().snippets().getFirst().briefLines())
         .containsExactly(
             "  --> my nöde.py:3: wrote the rejected line", "       3 | print('débug', flush=True)");
 

@@ -48,7 +48,7 @@ public final class BusiestSender {
     if (copies.size() > 1) {
       lines.add(PlainText.line("  - " + describeRepeats(copies)));
     }
-    lines.addAll(Snippets.ofSender(run, copies.getLast()).lines(Snippet.MAX_LINES));
+    lines.addAll(Snippets.ofSender(run, copies.getLast()).lines());
     return lines;
   }
 

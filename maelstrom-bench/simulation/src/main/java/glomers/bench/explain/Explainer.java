@@ -73,10 +73,11 @@ public final class Explainer {
     FailureQueries failed =
         new FailureQueries(new RecordQueries(record), verdict.anomalies(), original);
     List<Disturbance> all = Disturbance.in(failed.recorded());
-    Optional<Explanation> cause = new Causes(failed, all, experiment).find();
+    Optional<Explanation> recorded = Facts.find(failed);
+    Optional<Explanation> cause = new Causes(failed, all, experiment).find(recorded);
     // With processes there is time for only some experiments, so they rule out no suspect.
     boolean isUntested = cause.isEmpty() && record.plan().orElseThrow().clock() == Clock.REAL;
-    Optional<Explanation> fact = isUntested ? Facts.untested(failed) : Facts.find(failed);
+    Optional<Explanation> fact = isUntested ? Facts.untested(failed) : recorded;
     return explained(verdict, failed, cause, fact, isMinimal ? all : List.of());
   }
 
@@ -110,14 +111,12 @@ public final class Explainer {
             .flatMap(Optional::stream)
             .distinct()
             .toList();
-    List<String> exception = LogExcerpt.exception(failed, explanations);
     List<String> table = cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded());
-    List<String> log = LogExcerpt.of(failed, wrongReply.or(() -> fact));
-    // Without messages between servers, the table only repeats the operations.
-    List<List<String>> sections =
-        failed.recorded().serverMessageCount() == 0
-            ? List.of(exception, log, table)
-            : List.of(exception, table, log);
+    List<String> log =
+        Stream.concat(
+                LogExcerpt.exception(failed, explanations).stream(),
+                LogExcerpt.of(failed, wrongReply.or(() -> fact)).stream())
+            .toList();
     Evidence evidence =
         new Evidence(
             explanations,
@@ -129,7 +128,8 @@ public final class Explainer {
                     cause.stream()
                         .noneMatch(one -> one.sentence().contains(Causes.capitalized(note))))
                 .toList(),
-            sections);
+            table,
+            log);
     RunVerdict explained =
         failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);
     return Advice.of(failed, explanations)

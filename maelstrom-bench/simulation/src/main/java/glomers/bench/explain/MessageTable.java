@@ -1,16 +1,12 @@
 package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
-import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
 
-import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.verdict.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +23,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class MessageTable {
 
-  private static final String HEADING_END = " by type, with their replies:";
   private static final int MAX_ROWS = 12;
   private static final int MAX_OUTCOMES = 6;
   private static final int MAX_NAMED_NODES = 2;
@@ -60,33 +55,6 @@ final class MessageTable {
     MessageTable table = new MessageTable(run);
     run.messages().filter(message -> !message.traced().isCopy()).forEach(table::add);
     return table.lines();
-  }
-
-  /**
-   * Returns whether the table has something that a trace lacks: an operation that did not succeed,
-   * a message between servers, or the fact that such a message has no counterpart.
-   */
-  static boolean addsToTrace(List<Trace.Line> trace, RecordQueries run) {
-    Set<Long> shown = trace.stream().flatMap(line -> line.messages().stream()).collect(toSet());
-    return run.operations()
-            .filter(one -> !one.isOk() && one.errorKind() != Operation.ErrorKind.CLIENT_CRASHED)
-            .anyMatch(not(new Trace("", trace, List.of())::shows))
-        || run.serverMessages()
-            .anyMatch(one -> !shown.contains(one.traced().id()) || isUnmatched(one));
-  }
-
-  static List<String> in(Evidence evidence) {
-    return evidence.sections().stream()
-        .filter(section -> section.getFirst().endsWith(HEADING_END))
-        .findFirst()
-        .orElse(List.of());
-  }
-
-  private static boolean isUnmatched(Message message) {
-    return message.hasArrived()
-        && (message.isReply() || message.hasReplyType()
-            ? message.request().isEmpty()
-            : message.isRequest() && message.reply().isEmpty());
   }
 
   private void add(Message message) {
@@ -127,7 +95,7 @@ final class MessageTable {
         (run.isComplete()
                 ? "Messages"
                 : format("The first %,d messages", run.record().messages().size()))
-            + HEADING_END);
+            + " by type, with their replies:");
     int routeWidth = shown.stream().mapToInt(row -> row.route().length()).max().orElseThrow();
     int typeWidth = shown.stream().mapToInt(row -> row.type().length()).max().orElseThrow();
     String columns = "  %-" + routeWidth + "s  %-" + typeWidth + "s  %s";

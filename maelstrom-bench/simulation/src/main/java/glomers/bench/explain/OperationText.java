@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Formats an operation and its result for a trace, reduced to the keys of an anomaly. */
+/** Formats an operation and its result for a trace. */
 final class OperationText {
 
   private static final int MAX_LISTED = 5;
@@ -35,14 +35,19 @@ final class OperationText {
    */
   private final List<Long> offsets;
 
-  OperationText(Anomaly anomaly) {
+  /**
+   * Creates a formatter.
+   *
+   * @param showsAllKeys whether to keep the keys that the anomaly is not about
+   */
+  OperationText(Anomaly anomaly, boolean showsAllKeys) {
     this.offsets =
         anomaly.operations().stream()
             .filter(one -> one.function().equals("send") && one.isOk())
             .map(one -> one.output().path("offset").asLong(0))
             .toList();
     this.subjects = Subjects.of(anomaly);
-    this.keys = subjects.keys();
+    this.keys = showsAllKeys ? Set.of() : subjects.keys();
   }
 
   String of(Operation operation) {

@@ -85,12 +85,12 @@ public final class SlowestValue {
         format(
             "  - The slowest value was %s: %s still lacked it %,d ms after it was first acknowledged or read.",
             JsonSummary.brief(slowest.value()), read.node(), slowest.latencyNanos() / 1_000_000));
-    new Trace("", builder.lines(), List.of()).text(0).forEach(line -> lines.add("    " + line));
+    new Trace("", builder.lines(), List.of()).text().forEach(line -> lines.add("    " + line));
     lines.addAll(blockedHandler(hops, spec));
     waits.keySet().stream()
         .max(Comparator.comparing(waits::get))
         .filter(hop -> run.senderOf(hop).isPresent())
-        .ifPresent(hop -> lines.addAll(Snippets.ofSender(run, hop).lines(Snippet.MIN_LINES)));
+        .ifPresent(hop -> lines.addAll(Snippets.ofSender(run, hop).briefLines()));
     return lines;
   }
 
@@ -128,8 +128,7 @@ public final class SlowestValue {
             threads.stream()
                 .filter(isHandler)
                 .limit(1)
-                .flatMap(one ->
-                    Snippets.ofWaiter(one, stopped.origins()).lines(Snippet.MIN_LINES).stream()))
+                .flatMap(one -> Snippets.ofWaiter(one, stopped.origins()).briefLines().stream()))
         .toList();
   }
 

@@ -20,11 +20,7 @@ import java.util.SortedMap;
  */
 public record Snippet(String place, int line, String label, SortedMap<Integer, String> text) {
 
-  /** The heading and the line itself. With less room, they share one line. */
-  public static final int MIN_LINES = 2;
-
-  public static final int MAX_LINES = 5;
-
+  private static final int QUOTED_LINES = 3;
   private static final int MAX_CHARS = 140;
 
   public static Snippet of(Origin.Frame frame, String label, Origins origins) {
@@ -32,21 +28,26 @@ public record Snippet(String place, int line, String label, SortedMap<Integer, S
   }
 
   /**
-   * Formats the heading, the line, and as many lines before it as fit. A statement that continues
-   * is followed instead.
+   * Formats the heading, the line, and the two lines before it. A statement that continues is
+   * followed instead.
    */
-  public List<String> lines(int maxLines) {
-    if (maxLines < MIN_LINES && text.containsKey(line)) {
-      String code = JsonSummary.cut(text.get(line).strip(), MAX_CHARS);
-      return List.of(PlainText.line(format("  --> %s | %s  (%s)", place, code, label)));
-    }
+  public List<String> lines() {
+    return lines(QUOTED_LINES);
+  }
+
+  /** Formats only the heading and the line itself. */
+  public List<String> briefLines() {
+    return lines(1);
+  }
+
+  private List<String> lines(int count) {
     boolean continues = text.getOrDefault(line, "").matches(".*[({\\[,]");
     List<Integer> numbers =
         text.keySet().stream()
             .filter(number ->
                 (continues ? number >= line : number <= line) && !text.get(number).isBlank())
             .sorted(Comparator.comparingInt(number -> Math.abs(number - line)))
-            .limit(maxLines - 1)
+            .limit(count)
             .sorted()
             .toList();
     int indent =

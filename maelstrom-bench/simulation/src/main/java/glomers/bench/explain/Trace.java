@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
  */
 public record Trace(String title, List<Line> lines, List<String> notes, List<Snippet> snippets) {
 
+  /** The background of a trace is printed only up to this many lines in total. */
+  private static final int MAX_LINES = 30;
+
   /** The minimum and maximum width, in characters, of the column that precedes the fate. */
   private static final int MIN_COLUMN = 16;
 
@@ -34,7 +37,7 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
     this(title, lines, notes, List.of());
   }
 
-  /** How much a line matters. A trace that is too long loses its least relevant lines. */
+  /** How much a line matters. A trace that is too long loses only its background. */
   public enum Relevance {
     /** An explanation is about the event, or the failure needs it. The line is always shown. */
     REQUIRED,
@@ -123,42 +126,16 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
         .anyMatch(line -> line.operation.equals(OptionalInt.of(operation.index())));
   }
 
-  /** Returns the smallest number of lines that {@link #text} needs. */
-  int minLength() {
-    return length(Relevance.REQUIRED);
-  }
-
-  /** Returns the number of lines that {@link #text} needs to show everything but the background. */
-  int preferredLength() {
-    return length(Relevance.REACTION);
-  }
-
-  /**
-   * Returns the number of lines that {@link #text} needs to show the events of at least some
-   * relevance.
-   */
-  int length(Relevance least) {
-    int relevant = (int) lines.stream().filter(one -> one.relevance.compareTo(least) <= 0).count();
-    return relevant + notes.size();
-  }
-
-  /**
-   * Formats the trace and its notes. If they do not fit, the least relevant lines are only counted.
-   * The result exceeds the limit if the required lines alone do.
-   */
-  public List<String> text(int maxLines) {
-    List<String> text = new ArrayList<>(columns(linesWithin(maxLines)));
-    int omitted = lines.size() - text.size();
-    if (omitted > 0 && !text.isEmpty()) {
-      text.add(text.removeLast() + "  (" + PlainText.count(omitted, "more event") + " not shown)");
+  /** Formats the trace and its notes. */
+  public List<String> text() {
+    long relevant = lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
+    List<Line> shown = mostRelevant(Math.max(MAX_LINES, (int) relevant));
+    List<String> text = new ArrayList<>(columns(shown));
+    if (shown.size() < lines.size()) {
+      text.add("(" + PlainText.count(lines.size() - shown.size(), "more event") + " not shown)");
     }
     text.addAll(notes);
     return text.stream().map(PlainText::line).toList();
-  }
-
-  /** Returns the lines that {@link #text} shows. */
-  List<Line> linesWithin(int maxLines) {
-    return mostRelevant(Math.max(maxLines, minLength()) - notes.size());
   }
 
   /**

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the events of a trace: the events of the explanations, the operations that show the
- * anomaly, the {@link Provenance} of their data, and the faults at that time. A tiny run also has
- * all its other events as background.
+ * anomaly, the {@link Provenance} of their data, and the faults at that time. A small run also has
+ * all its other events.
  */
 public final class TraceSelector {
 
@@ -43,7 +43,7 @@ public final class TraceSelector {
   private static final int MAX_OF_A_TYPE = 3;
   private static final int MAX_TINY_OPERATIONS = 8;
   private static final int MAX_TINY_MESSAGES = 5_000;
-  private static final int MAX_OUTLINED_OPERATIONS = 30;
+  private static final int MAX_SHRUNK_OPERATIONS = 30;
   private static final int MAX_WRITES = 3;
   private static final int MAX_OPERATIONS = 10;
   private static final int MAX_FAILED_OPERATIONS = 2;
@@ -114,12 +114,27 @@ public final class TraceSelector {
     return traces;
   }
 
+  /** Returns whether a run is small enough for its trace to have all of its events. */
+  static boolean isWhole(RunRecord record) {
+    return isSmall(record) && !record.isRunaway();
+  }
+
+  private static boolean isSmall(RunRecord record) {
+    return record.messages().size() <= MAX_TINY_MESSAGES
+        && record.checkedHistory().stream().filter(not(Operation::isFinal)).count()
+            <= (isShrunk(record) ? MAX_SHRUNK_OPERATIONS : MAX_TINY_OPERATIONS);
+  }
+
+  static boolean isShrunk(RunRecord record) {
+    return record.timing().length() != RunRecord.Length.COMPLETE;
+  }
+
   /** Returns whether a run is a small plan with adaptive faults, whose trace is an outline. */
-  static boolean isOutlined(RunRecord record) {
+  private static boolean isOutlined(RunRecord record) {
     return record.messages().size() <= MAX_TINY_MESSAGES
         && record
             .plan()
-            .filter(plan -> plan.operations().size() <= MAX_OUTLINED_OPERATIONS)
+            .filter(plan -> plan.operations().size() <= MAX_SHRUNK_OPERATIONS)
             .filter(plan -> plan.options().adversity().isAdaptive())
             .isPresent();
   }
@@ -133,20 +148,8 @@ public final class TraceSelector {
     firstLineOfException().ifPresent(line -> addHandledMessage(line.node(), line.timeNanos()));
     addProbesBeforeCrash();
     List<Message> sources = addSources(operations);
-    List<Operation> ordinary = run.operations().filter(not(Operation::isFinal)).toList();
-    boolean isTiny =
-        ordinary.size() <= MAX_TINY_OPERATIONS
-            && run.record().messages().size() <= MAX_TINY_MESSAGES;
-    if (isTiny || isOutlined) {
-      ordinary.stream()
-          .filter(one -> one.invokedNanos() <= endNanos)
-          // Any update may have changed a computed value, but not a copied one.
-          .forEach(one ->
-              builder.add(
-                  one,
-                  one.input().isNull() || subjects.versions().findAny().isPresent()
-                      ? Relevance.REACTION
-                      : Relevance.RELATED));
+    if (isSmall(run.record()) || isOutlined) {
+      run.operations().filter(not(Operation::isFinal)).forEach(this::addWithCommit);
       run.record().faults().stream()
           .filter(event -> event.timeNanos() <= endNanos)
           .forEach(event -> builder.add(event, Relevance.RELATED));
@@ -201,6 +204,20 @@ public final class TraceSelector {
             .toList();
     all.forEach(one -> builder.add(one, Relevance.RELATED));
     return all;
+  }
+
+  /** Adds an operation of a small run, and the commit that a Kafka client sends after a poll. */
+  private void addWithCommit(Operation operation) {
+    // Any update may have changed a computed value, but not a copied one.
+    boolean mayHaveChanged = !operation.input().isNull() && subjects.versions().findAny().isEmpty();
+    Relevance relevance =
+        operation.invokedNanos() > endNanos
+            ? Relevance.BACKGROUND
+            : mayHaveChanged ? Relevance.RELATED : Relevance.REACTION;
+    builder.add(operation, relevance);
+    run.commitOf(operation)
+        .filter(_ -> operation.function().equals("poll"))
+        .ifPresent(commit -> builder.add(commit.traced(), relevance));
   }
 
   private static List<Operation> own(Anomaly anomaly) {
@@ -376,24 +393,12 @@ public final class TraceSelector {
     return request.isToService() && !request.type().equals("read");
   }
 
-  /**
-   * Adds the messages between servers, except reads of unrelated keys, and the clients' retries,
-   * which are not operations.
-   */
+  /** Adds the messages between servers, and the clients' retries, which are not operations. */
   private void addAllMessages() {
-    serverMessages()
-        .filter(one -> !readsOtherKey(one.request().orElse(one)))
-        .forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
+    serverMessages().forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
     run.messages()
         .filter(one -> run.repetitionOf(one).isPresent())
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
-  }
-
-  private boolean readsOtherKey(Message request) {
-    return request.type().equals("read")
-        && run.handlers().handled(request).isPresent()
-        && !subjects.keys().isEmpty()
-        && !subjects.hasKeyIn(request);
   }
 
   /** Adds the messages with which nodes take new roles, as in an election. */

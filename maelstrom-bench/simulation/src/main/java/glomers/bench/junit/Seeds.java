@@ -482,10 +482,7 @@ public final class Seeds {
             "%s  %s, seed %s of %s", run.verdict().words(), options.workload(), seed, range()));
     Optional<Shrunk> shrunk = failure.shrink(_ -> {});
     lines.addAll(
-        shrunk
-            .map(Shrunk::text)
-            .orElseGet(
-                () -> Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES)));
+        shrunk.map(Shrunk::text).orElseGet(() -> Summary.findings(run.verdict(), run.record())));
     failure.exceptionsLine(shrunk.isPresent(), lines).ifPresent(lines::add);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
     archive.ifPresent(kept -> {

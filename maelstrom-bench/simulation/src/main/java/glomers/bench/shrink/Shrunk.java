@@ -71,7 +71,7 @@ public record Shrunk(
   /** Returns the headline and the explanation. */
   public List<String> text() {
     List<String> text = new ArrayList<>(List.of(headline()));
-    text.addAll(Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES));
+    text.addAll(Summary.findings(run.verdict(), run.record()));
     return text;
   }
 

@@ -26,7 +26,9 @@ import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -49,9 +51,7 @@ final class CausesTest {
 
   private static String screen(CheckedRun run) {
     Explanations.assertTraced(run);
-    return String.join(
-            "\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES))
-        .replaceAll(" +", " ");
+    return String.join("\n", Summary.findings(run.verdict(), run.record())).replaceAll(" +", " ");
   }
 
   private static String shrunkScreen(RunSpec test) {
@@ -400,6 +400,49 @@ final class CausesTest {
     assertThat(shrunkScreen(test("g-counter", 1, "--time-limit 1 --rate 20", resetsItself)))
         .contains(
             "The first operation started at 0 s. If the clients start 5 s later, the same run passes.");
+  }
+
+  @Test
+  void a_node_that_gossips_only_after_a_message_is_reported_as_silent_and_not_as_starting() {
+    Consumer<SmallNode> hasNoTimer =
+        node -> {
+          Map<String, Long> sums = new TreeMap<>();
+          long dueMillis = node.millis() + 2_000;
+          Runnable gossip =
+              () -> {
+                if (node.millis() >= dueMillis) {
+                  node.send(node.others.getFirst(), "sum", "own", sums.getOrDefault(node.name, 0L));
+                }
+              };
+          node.on("sum", sum -> sums.merge(sum.src, sum.get("own").asLong(), Math::max));
+          node.on(
+              "add",
+              add -> {
+                sums.merge(node.name, add.get("delta").asLong(), Long::sum);
+                add.reply();
+                gossip.run();
+              });
+          node.on(
+              "read",
+              read -> {
+                read.reply("value", sums.values().stream().mapToLong(sum -> sum).sum());
+                gossip.run();
+              });
+        };
+    assertThat(shrunkScreen(test("g-counter", 2, "--rate 20", hasNoTimer)))
+        .containsPattern(
+            "n\\d received the add at 0 s, and sent nothing to another node or a service from then")
+        .doesNotContain("If the clients start");
+  }
+
+  @Test
+  void a_shrunk_run_calls_no_node_of_the_original_cluster_missing() {
+    Consumer<SmallNode> hasFixedPeers =
+        node ->
+            node.on(
+                "add", add -> List.of("n1", "n2", "n3").forEach(peer -> node.send(peer, "also")));
+    assertThat(shrunkScreen(test("g-counter", 3, "--rate 20", hasFixedPeers)))
+        .contains("sent a message to 'n3', but there is no such node");
   }
 
   @Test

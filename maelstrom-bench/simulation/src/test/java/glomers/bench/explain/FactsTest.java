@@ -289,7 +289,7 @@ final class FactsTest {
     write(2, "n1", 5);
     read(3, "n0", 5);
 
-    assertThat(String.join("\n", traceOfExit("n0").text(0)))
+    assertThat(traceOfExit("n0").mostRelevant(2).toString())
         .contains("value=5", "read_ok 5")
         .doesNotContain("value=4");
   }

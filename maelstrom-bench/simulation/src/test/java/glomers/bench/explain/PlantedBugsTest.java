@@ -65,9 +65,7 @@ public final class PlantedBugsTest {
     String top() {
       CheckedRun run =
           Runs.shrink(test()).map(Shrunk::run).orElseGet(() -> CheckedRun.recorded(test()));
-      List<String> lines = Summary.lines(name, run.verdict(), run.record(), false);
-      assertThat(lines).hasSizeLessThanOrEqualTo(1 + Summary.MAX_FINDING_LINES);
-      return String.join("\n", lines);
+      return String.join("\n", Summary.lines(name, run.verdict(), run.record(), false));
     }
 
     @Override
@@ -228,7 +226,7 @@ public final class PlantedBugsTest {
                 "a request of a type that no node handles",
                 "unique-ids --time-limit 8 --availability total --nemesis partition",
                 node -> node.on("generate", _ -> {}))
-            .says("generate  3 sent (2 of them to probe recovery): 3 without a reply")
+            .says("sent nothing for the rest of the run, although it received 2 more messages")
             .not("lock"),
         bug(
                 "a reply without in_reply_to",
@@ -573,7 +571,7 @@ public final class PlantedBugsTest {
                           }
                         }))
             .says(
-                "This shrunk run has no messages",
+                "n1 received the broadcast at 0 s, and sent nothing to another node",
                 "n1 acknowledged it at 0 s, but n2 still lacks it"),
         bug(
                 "a node that has no neighbours after its restart",

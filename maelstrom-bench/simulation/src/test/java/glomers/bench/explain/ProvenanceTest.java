@@ -238,7 +238,7 @@ final class ProvenanceTest {
 
     assertThat(trace.snippets().getFirst().place()).isEqualTo("node.py:10");
     assertThat(trace.snippets()).noneMatch(one -> one.label().contains("error"));
-    assertThat(trace.lines()).noneMatch(one -> one.what().contains("read other"));
+    assertThat(trace.mostRelevant(4)).noneMatch(one -> one.what().contains("read other"));
   }
 
   private static Scenes deliver(Scenes scenes, int millis, String src, String dest, String body) {

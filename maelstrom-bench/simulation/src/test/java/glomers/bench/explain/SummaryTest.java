@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.Scenes;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.json.Json;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,12 +82,61 @@ final class SummaryTest {
   }
 
   @Test
-  void a_short_screen_drops_neither_the_path_of_the_data_nor_a_quoted_line() {
+  void a_failure_has_the_anomaly_then_the_trace_and_then_the_source() {
     CheckedRun run = shrunk(broadcast(_ -> {}, true));
 
-    assertThat(String.join("\n", Summary.findings(run.verdict(), withSources(run), 3)))
-        .contains("share")
+    assertThat(String.join("\n", Summary.findings(run.verdict(), withSources(run))))
+        .containsSubsequence("  - lost: ", "share", "still lacks", "--> ")
         .contains(quotedReplies(run).stream().map("--> "::concat).toList());
+  }
+
+  @Test
+  void the_trace_of_a_shrunk_run_has_the_commit_that_erased_the_commit_of_another_key() {
+    Consumer<SmallNode> keepsOneCommit =
+        node -> {
+          BuggyNodes.log(List::of).accept(node);
+          var latest = new AtomicReference<JsonNode>(Json.object());
+          node.on(
+              "commit_offsets",
+              commit -> {
+                latest.set(commit.get("offsets"));
+                commit.reply();
+              });
+          node.on("list_committed_offsets", list -> list.reply("offsets", latest.get()));
+        };
+    RunSpec test =
+        test(
+            "kafka",
+            1,
+            "--time-limit 5 --rate 200 --concurrency 4 --generator strict --rules all",
+            keepsOneCommit);
+
+    String screen = screen(Runs.shrink(test).orElseThrow().run());
+
+    assertThat(screen).contains("lost-commit").doesNotContain("other keys", "not shown");
+    assertThat(screen.lines().filter(line -> line.contains("→ n0 commit_offsets"))).hasSize(2);
+  }
+
+  @Test
+  void a_quoted_request_without_a_reply_names_the_thread_that_still_waits_at_its_line() {
+    RunRecord run =
+        new Scenes()
+            .sent(0, 1, "n0", "n1", TracedMessage.Fate.CUT, "{\"type\":\"copy\",\"msg_id\":1}")
+            .run();
+    Origin call = Origin.UNKNOWN.at(List.of(new Origin.Frame("main.go", 38, "forward")));
+    var origins =
+        new Origins(Map.of(run.messages().getFirst().id(), call), Map.of(), Map.of(), Map.of());
+    BlockedThread caller = BlockedThread.at(call, BlockedThread.Reason.RPC_REPLY, true);
+
+    assertThat(labelOfFirstMessage(run.withOrigins(origins, Map.of("n0", List.of(caller)))))
+        .isEqualTo("n0 sent copy to n1; a goroutine was still waiting here when the run ended");
+    assertThat(labelOfFirstMessage(run.withOrigins(origins, Map.of("n1", List.of(caller)))))
+        .isEqualTo("n0 sent copy to n1");
+  }
+
+  private static String labelOfFirstMessage(RunRecord record) {
+    var run = new RecordQueries(record);
+    return Snippets.ofSender(run, run.messages().findFirst().orElseThrow()).label();
   }
 
   private static List<String> quotedReplies(CheckedRun run) {

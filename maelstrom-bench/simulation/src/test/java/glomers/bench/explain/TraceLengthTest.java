@@ -30,31 +30,29 @@ final class TraceLengthTest {
   }
 
   @Test
-  void a_trace_is_cut_to_the_screen_if_its_required_events_fit() {
-    List<String> lines = findings(11, 30);
+  void a_trace_of_thirty_lines_is_shown_whole() {
+    List<String> lines = findings(2, 27);
 
-    assertThat(lines).hasSize(Summary.MAX_FINDING_LINES);
-    assertThat(count(lines, "nemesis")).isEqualTo(11);
-    assertThat(count(lines, "ping_")).isEqualTo(1);
-    assertThat(lines.getLast()).endsWith("(29 more events not shown)");
+    assertThat(lines).hasSize(1 + 30);
+    assertThat(count(lines, "ping_")).isEqualTo(27);
   }
 
   @Test
-  void a_trace_is_shown_whole_if_its_required_events_fill_the_screen() {
-    List<String> lines = findings(12, 30);
+  void a_longer_trace_is_cut_to_its_thirty_most_relevant_lines() {
+    List<String> lines = findings(2, 200);
 
-    assertThat(count(lines, "nemesis")).isEqualTo(12);
-    assertThat(count(lines, "ping_")).isEqualTo(30);
-    assertThat(count(lines, "not shown")).isZero();
-  }
-
-  @Test
-  void a_long_trace_is_cut_to_a_hundred_lines_but_keeps_its_required_events() {
-    List<String> lines = findings(12, 200);
-
-    assertThat(lines.subList(1, lines.size())).hasSize(100);
-    assertThat(count(lines, "nemesis")).isEqualTo(12);
+    assertThat(count(lines, "nemesis")).isEqualTo(2);
     assertThat(count(lines, "read → []")).isEqualTo(1);
-    assertThat(count(lines, "ping_")).isEqualTo(87);
+    assertThat(count(lines, "ping_")).isEqualTo(27);
+    assertThat(lines.getLast()).endsWith("(173 more events not shown)");
+  }
+
+  @Test
+  void a_long_trace_keeps_all_of_its_required_events() {
+    List<String> lines = findings(40, 200);
+
+    assertThat(count(lines, "nemesis")).isEqualTo(40);
+    assertThat(count(lines, "ping_")).isZero();
+    assertThat(count(lines, "read → []")).isEqualTo(1);
   }
 }

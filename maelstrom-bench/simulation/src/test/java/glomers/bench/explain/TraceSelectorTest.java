@@ -48,7 +48,7 @@ final class TraceSelectorTest {
                 .filter(anomaly -> anomaly.type().equals("incomplete-node"))
                 .findFirst()
                 .orElseThrow();
-    assertThat(scenes.trace(lost).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(lost).text())
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.001 s  n1 → n2  gossip 7          lost",
@@ -85,7 +85,7 @@ final class TraceSelectorTest {
     Anomaly lost =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
 
-    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(lost).text())
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.001 s  n1 → n2  gossip 7          lost",
@@ -103,7 +103,7 @@ final class TraceSelectorTest {
             .finalOk(5000, 2, "n3", "read", "null", "[]");
     Anomaly lost =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
-    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(lost).text())
         .containsExactly(
             "  0.010 s  c1 → n1  broadcast 7, acknowledged",
             "  0.011 s  n1 → n2  gossip [5 7]",
@@ -125,7 +125,7 @@ final class TraceSelectorTest {
         scenes
             .anomaly("stale-read", "7 is missing.", 0, 1, 2)
             .about(Subject.ofValue(Json.number(7)));
-    assertThat(scenes.amongOthers().trace(stale).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(stale).text())
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.001 s  n1 → n3  gossip 7          not delivered: n3 is down",
@@ -144,11 +144,7 @@ final class TraceSelectorTest {
             .fault(3, "pause", false, "resumed n2", "n2")
             .succeeded(10, 1, "n1", "echo", "7", "null")
             .succeeded(11, 2, "n2", "echo", "8", "null");
-    assertThat(
-            scenes
-                .amongOthers()
-                .trace(scenes.anomaly("no-echo", "No echo.", 0, 1))
-                .text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(scenes.anomaly("no-echo", "No echo.", 0, 1)).text())
         .anySatisfy(line -> assertThat(line).contains("n1 paused"))
         .noneSatisfy(line -> assertThat(line).contains("n2 paused"));
   }
@@ -180,7 +176,7 @@ final class TraceSelectorTest {
                 .filter(anomaly -> anomaly.type().equals("lost-write"))
                 .findFirst()
                 .orElseThrow();
-    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(lost).text())
         .containsExactly(
             "  0.000 s  c0 → n0  send 9 to k1, acknowledged at offset 3",
             "  0.001 s  n0 → n1  replicate {k1=[[3 9]]}  lost",
@@ -214,7 +210,7 @@ final class TraceSelectorTest {
             .filter(anomaly -> anomaly.type().equals("divergence"))
             .findFirst()
             .orElseThrow();
-    assertThat(scenes.amongOthers().trace(diverged).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(diverged).text())
         .containsExactly(
             "  0.000 s  c1 → n1  T1: write 6=1",
             "  0.001 s  n1 → n0  store {5=2 6=1}   dropped by partition",
@@ -236,7 +232,7 @@ final class TraceSelectorTest {
             .check(scenes.history())
             .anomalies()
             .getFirst();
-    assertThat(scenes.amongOthers().trace(stale).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(stale).text())
         .containsExactly(
             "  0.000 s  nemesis  partition: n0 | n1",
             "  0.001 s  c0 → n0  T0: write 8=2",
@@ -257,7 +253,7 @@ final class TraceSelectorTest {
     }
     scenes.succeeded(100, 0, "n0", "read", "null", "6");
     Anomaly wrong = scenes.anomaly("wrong-sum", "n0 ended with 6.", 1);
-    assertThat(scenes.trace(wrong).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(wrong).text())
         .containsExactly(
             "  0.000 s  c0 → n0  add 3, acknowledged",
             "  0.005 s  c0 → n0  add, retried",
@@ -275,23 +271,23 @@ final class TraceSelectorTest {
     }
     scenes.succeeded(30, 0, "n0", "read", "null", "0");
 
-    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text(14))
-        .hasSize(14)
+    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text())
+        .hasSize(30 + 1)
         .startsWith("  0.000 s  c0 → n0   add 1, acknowledged")
-        .endsWith("  0.030 s  c0 → n0   read → 0  (17 more events not shown)");
+        .endsWith("  0.030 s  c0 → n0   read → 0", "(1 more event not shown)");
   }
 
   @Test
   void a_shortened_trace_keeps_the_dropped_message_in_its_middle() {
     Scenes scenes = new Scenes().succeeded(0, 0, "n0", "add", "1", "null");
-    for (int i = 1; i <= 29; i++) {
-      scenes.sent(i, i, "n0", "n" + i, i == 15 ? Fate.CUT : Fate.DELIVERED, "{\"type\":\"sum\"}");
+    for (int i = 1; i <= 79; i++) {
+      scenes.sent(i, i, "n0", "n" + i, i == 40 ? Fate.CUT : Fate.DELIVERED, "{\"type\":\"sum\"}");
     }
-    scenes.succeeded(30, 0, "n0", "read", "null", "0");
+    scenes.succeeded(80, 0, "n0", "read", "null", "0");
 
-    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text(4))
-        .hasSize(4)
-        .anyMatch(line -> line.contains("n15") && line.endsWith("dropped by partition"));
+    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text())
+        .hasSize(30 + 1)
+        .anyMatch(line -> line.contains("n40") && line.endsWith("dropped by partition"));
   }
 
   @Test
@@ -304,7 +300,7 @@ final class TraceSelectorTest {
             .sent(51, 51, "seq-kv", "n0", Fate.DELIVERED, "{\"type\":\"read_ok\",\"value\":45}")
             .finalOk(50, 0, "n0", "read", "null", "45");
     Anomaly wrong = scenes.anomaly("wrong-sum", "n0 ended with 45.", scenes.history().size() - 1);
-    assertThat(scenes.trace(wrong).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(wrong).text())
         .containsExactly(
             "  0.050 s  c0 → n0      read → 45", "  0.050 s  n0 → seq-kv  read sum → read_ok 45");
   }
@@ -324,7 +320,7 @@ final class TraceSelectorTest {
     scenes.succeeded(400, 2, "n2", "read", "[5,null]", "[5,3]");
     scenes.succeeded(410, 2, "n2", "read", "[6,null]", "[6,null]");
     Anomaly refused = new LinKvChecker().check(scenes.history()).anomalies().getFirst();
-    assertThat(scenes.trace(refused).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(refused).text())
         .containsExactly(
             "  0.030 s  c1 → n1  write key 5=3, acknowledged",
             "  0.350 s  c1 → n1  write key 5=35, acknowledged",
@@ -345,7 +341,7 @@ final class TraceSelectorTest {
     scenes.refused(210, 2, "n2", "write", "[5,4]", "temporarily-unavailable: timed out");
     scenes.succeeded(400, 2, "n2", "read", "[5,null]", "[5,3]");
     Anomaly anomaly = new LinKvChecker().check(scenes.history()).anomalies().getFirst();
-    assertThat(scenes.trace(anomaly).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(anomaly).text())
         .contains("  0.200 s  c2 → n2  write key 5=3, temporarily-unavailable: timed out")
         .noneMatch(line -> line.contains("5=4"));
   }
@@ -358,13 +354,13 @@ final class TraceSelectorTest {
             .succeeded(5, 1, "n1", "read", "null", "[\"7\",\"a b\",\"n1-0\",true,\"true\",8]");
     Anomaly lacking =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
-    assertThat(scenes.trace(lacking).text(Integer.MAX_VALUE))
+    assertThat(scenes.trace(lacking).text())
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.005 s  c1 → n1  read → [\"7\" \"a b\" n1-0 true \"true\" 8]  lacks 7");
     Anomaly invented =
         scenes.anomaly("invented", "Who said \"7\"?", 1).about(Subject.ofValue(Json.text("7")));
-    assertThat(scenes.amongOthers().trace(invented).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(invented).text())
         .as("the number was broadcast, and nobody misses the text")
         .contains(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
@@ -389,7 +385,7 @@ final class TraceSelectorTest {
         .finalOk(5000, 2, "n2", "read", "null", "[]");
     Anomaly lost =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
-    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(lost).text())
         .containsExactly(
             "  0.010 s  c1 → n1  add 7, acknowledged",
             "  0.011 s  n1 → n2  gossip [7]",
@@ -412,7 +408,7 @@ final class TraceSelectorTest {
             .fault(40, "kill", true, "kill n1", "n1");
     Anomaly twice =
         scenes.anomaly("duplicate-id", "Twice.", 0, 1).about(Subject.ofValue(Json.text("n1-0")));
-    assertThat(scenes.amongOthers().trace(twice).text(Integer.MAX_VALUE))
+    assertThat(scenes.amongOthers().trace(twice).text())
         .containsExactly(
             "  0.000 s  c1 → n1  generate → n1-0",
             "  0.010 s  nemesis  n1 killed",

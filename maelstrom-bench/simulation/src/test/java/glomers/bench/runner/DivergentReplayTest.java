@@ -41,8 +41,7 @@ final class DivergentReplayTest {
             .getFirst();
     CheckedRun shown = failure.run().orElseThrow();
     assertThat(shown.verdict().validity()).isEqualTo(expected);
-    assertThat(
-            String.join("\n", Summary.findings(shown.verdict(), shown.record(), Summary.MAX_LINES)))
+    assertThat(String.join("\n", Summary.findings(shown.verdict(), shown.record())))
         .containsSubsequence(reason, "not deterministic", "standard library");
     assertThat(failure.canShrink()).isFalse();
   }

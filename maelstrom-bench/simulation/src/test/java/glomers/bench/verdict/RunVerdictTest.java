@@ -58,6 +58,7 @@ final class RunVerdictTest {
                     List.of(new Explanation(Explanation.Topic.OTHER, "n0 forgot to", List.of())),
                     List.of(),
                     List.of(),
+                    List.of(),
                     List.of()));
     assertThat(verdict.reasons()).containsExactly("n0 forgot to", "a (stricter than Maelstrom): 1");
     assertThat(verdict.unlistedCounts()).isEqualTo(Map.of("b", 3L));
@@ -101,5 +102,16 @@ final class RunVerdictTest {
         .containsExactly(
             "lost (stricter than Maelstrom): 1", "vanished (stricter than Maelstrom): 3");
     assertThat(verdict.unlistedCounts()).isEmpty();
+  }
+
+  @Test
+  void a_count_of_further_anomalies_includes_those_that_restate_the_first() {
+    Subject seven = Subject.ofValue(Json.number(7));
+    List<Anomaly> anomalies =
+        List.of(ours("lost", "1").about(seven), ours("incomplete-node", "2").about(seven));
+    Map<String, Long> counts = Map.of("lost", 1L, "incomplete-node", 5L);
+
+    assertThat(verdict(RuleSet.ALL, anomalies, counts, List.of()).unlistedCounts())
+        .isEqualTo(Map.of("incomplete-node", 5L));
   }
 }

@@ -7,7 +7,6 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.checker.Subject;
 import glomers.bench.checker.Subject.Item;
-import glomers.bench.explain.Snippet;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Trace.Arrow;
 import glomers.bench.explain.Trace.Line;
@@ -111,9 +110,7 @@ public record RunReport(
     putAnomalies(json, verdict, traces);
     if (verdict.hasSymptom() && !result.origins().equals(Origins.NONE)) {
       ArrayNode source = json.putArray("source");
-      run.trace()
-          .snippets()
-          .forEach(one -> source.add(String.join("\n", one.lines(Snippet.MAX_LINES))));
+      run.trace().snippets().forEach(one -> source.add(String.join("\n", one.lines())));
     }
     ObjectNode options = Json.object();
     Flags.values(run.options())

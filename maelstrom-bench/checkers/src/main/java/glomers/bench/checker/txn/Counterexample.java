@@ -159,7 +159,7 @@ final class Counterexample {
     }
     return PlainText.format(
         "no execution that satisfies %s can explain the reads of %s",
-        model.modelName(), PlainText.list(found, TxnTable.MAX_LINES));
+        model.modelName(), PlainText.list(found, Findings.MAX_NAMED_TRANSACTIONS));
   }
 
   /**

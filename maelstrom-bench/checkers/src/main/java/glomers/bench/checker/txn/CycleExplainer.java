@@ -55,8 +55,8 @@ record CycleExplainer(TxnHistory history, Graph graph) {
               edge.isInferred() ? whyInferred(edge, causes) : why(edge)));
     }
     CycleSummary summary = new CycleSummary(history, cycle, this::causes);
-    if (shown.stream().distinct().count() > TxnTable.MAX_LINES) {
-      // List the main transactions first, because the table shows only the first few.
+    if (shown.stream().distinct().count() > Findings.MAX_NAMED_TRANSACTIONS) {
+      // List the main transactions first, because a trace shows only the first few.
       shown.addAll(0, summary.mainTransactions());
     }
     return new Anomaly(
@@ -97,7 +97,8 @@ record CycleExplainer(TxnHistory history, Graph graph) {
             PlainText.format(
                 "%s %s read key %s as %s and then %s it, so %s update",
                 PlainText.list(
-                    rivals.stream().map(rival -> rival.author).toList(), TxnTable.MAX_LINES - 1),
+                    rivals.stream().map(rival -> rival.author).toList(),
+                    Findings.MAX_NAMED_TRANSACTIONS - 1),
                 rivals.size() == 2 ? "both" : "all",
                 read.key,
                 valueRead(rivals.getFirst().author, read),

@@ -147,7 +147,8 @@ final class ElleInference {
         PlainText.format(
             "%s each overwrote a value of key %s that another of them wrote, so none can come first",
             PlainText.list(
-                versions.stream().map(version -> version.author).toList(), TxnTable.MAX_LINES),
+                versions.stream().map(version -> version.author).toList(),
+                Findings.MAX_NAMED_TRANSACTIONS),
             versions.getFirst().key),
         versions.stream().map(version -> version.author).toArray(Transaction[]::new));
   }

@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 
 /** Collects the anomalies of a history, and derives the outcome for each consistency model. */
 final class Findings {
+
+  /** A description names at most this many transactions. */
+  static final int MAX_NAMED_TRANSACTIONS = 6;
+
   final AnomalyList found = new AnomalyList();
   private final boolean isOfLists;
   private final Set<ConsistencyModel> decided;

@@ -25,8 +25,8 @@
  * </ol>
  *
  * <p>{@code Findings} collects the anomalies, {@code AnomalyTable} says which models they violate,
- * and {@code CycleExplainer}, {@code CycleSummary} and {@code TxnTable} describe them. {@code
- * Counterexample} finds the transactions behind a violation that has no cycle. {@link
+ * and {@code CycleExplainer} and {@code CycleSummary} describe them. {@code Counterexample} finds
+ * the transactions behind a violation that has no cycle. {@link
  * glomers.bench.checker.txn.StaleRegisterChecker} is a separate check that nodes catch up with each
  * other during the run.
  */

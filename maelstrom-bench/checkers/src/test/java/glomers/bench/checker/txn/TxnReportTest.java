@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the sentence and the table that report a transaction anomaly. */
+/** Checks the sentence that reports a transaction anomaly. */
 final class TxnReportTest {
 
   private static final int HISTORIES = Integer.getInteger("glomers.histories", 300) / 2;
@@ -41,13 +41,9 @@ final class TxnReportTest {
         .isEqualTo(
             "T4 saw T3's write to key 2, but not its write to key 1; it read T0's value, which must"
                 + " be older in the order inferred from the other transactions");
-    assertThat(TxnTable.of(anomaly))
-        .containsExactly(
-            "T0  p0  client 0  0.01 s to 0.03 s  write key 1 = 10",
-            "T1  p1  client 1  0.02 s to 0.04 s  read key 1 → 10",
-            "T2  p1  client 1  0.05 s to 0.09 s  write key 2 = 20, write key 3 = 30",
-            "T3  p2  client 2  0.06 s to 0.08 s  write key 1 = 11, write key 2 = 21, …",
-            "T4  p3  client 3  0.07 s to 0.1 s   read key 1 → 10, read key 3 → 30, read key 2 → 21");
+    assertThat(anomaly.operations())
+        .extracting(Operation::index)
+        .containsExactlyInAnyOrder(0, 1, 2, 3, 4);
     assertThat(anomaly.dependencies()).hasSize(4);
   }
 
@@ -106,7 +102,6 @@ final class TxnReportTest {
         .isEqualTo(
             "T41 read key 1 as […,18,19,21,20,22,23,…], but T40 read it as […,18,19,20,21,22,23,…],"
                 + " so they disagree on the order of appends");
-    assertThat(TxnTable.of(anomaly).getLast()).endsWith("read key 1 → […,18,19,21,20,22,23,…]");
   }
 
   @Test
@@ -123,20 +118,19 @@ final class TxnReportTest {
 
     assertReadable(anomaly);
     assertThat(anomaly.description()).contains("and 16 more depend on each other in a cycle");
-    assertThat(TxnTable.of(anomaly).getLast()).startsWith("Also involved: T");
     assertThat(anomaly.dependencies()).hasSize(20);
   }
 
   @Tag("integration")
   @Test
-  void every_anomaly_of_random_register_histories_has_a_short_sentence_and_a_table() {
+  void every_anomaly_of_random_register_histories_has_a_short_sentence() {
     RandomHistories histories = new RandomHistories(11);
     checkAll(new TxnChecker(EnumSet.allOf(ConsistencyModel.class)), () -> histories.next(7));
   }
 
   @Tag("integration")
   @Test
-  void every_anomaly_of_random_list_histories_has_a_short_sentence_and_a_table() {
+  void every_anomaly_of_random_list_histories_has_a_short_sentence() {
     RandomLists histories = new RandomLists(11);
     checkAll(
         new TxnChecker(EnumSet.allOf(ConsistencyModel.class)).ofLists(), () -> histories.next(6));
@@ -161,7 +155,6 @@ final class TxnReportTest {
         .as(reason)
         .isNotEmpty()
         .isSubsetOf(anomaly.operations().stream().map(each -> "T" + each.index()).toList());
-    assertThat(TxnTable.of(anomaly)).hasSizeBetween(1, 6).allMatch(line -> line.length() <= 116);
   }
 
   private static Anomaly firstAnomaly(String model, List<Operation> history) {

@@ -146,7 +146,7 @@ final class RaceCheck {
                         "another one %s, without synchronization",
                         race.accesses().getLast().isWrite() ? "writes" : "reads"),
                     text));
-    return snippets.stream().flatMap(one -> one.lines(Snippet.MIN_LINES).stream()).toList();
+    return snippets.stream().flatMap(one -> one.briefLines().stream()).toList();
   }
 
   /**

@@ -38,11 +38,6 @@ import java.util.function.Supplier;
  */
 public record FailureOutput(Terminal terminal, TestedProgram program, Optional<Path> store) {
 
-  /** The lines that a check's findings and remarks share. A shrunk run needs less context. */
-  private static final int MAX_LINES = 15;
-
-  private static final int MAX_SHRUNK_LINES = 12;
-
   private static final int MAX_SHORT_OPERATIONS = 1_000;
   private static final int MAX_GUARANTEE_LINES = 2;
 
@@ -64,7 +59,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     showProgress(failure, 0);
     Optional<Path> folder = save(failure);
     folder.ifPresent(onSaved);
-    Optional<Shrunk> shrunk = shrink(failure);
+    Optional<Shrunk> shrunk = shrink(failure, folder);
     if (shrunk.isEmpty() && early.isEmpty()) {
       terminal.println(title);
     }
@@ -103,12 +98,8 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       List<String> remarks,
       List<String> files,
       List<String> above) {
-    List<String> next =
-        shrunk.map(Shrunk::run).or(failure::run).flatMap(FailureOutput::afterStorm).stream()
-            .toList();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
-    int room = (shrunk.isPresent() ? MAX_SHRUNK_LINES : MAX_LINES) - remarks.size() - next.size();
-    List<String> findings = findings(failure, shrunk, room);
+    List<String> findings = findings(failure, shrunk);
     findings.stream().filter(line -> !above.contains(line)).forEach(terminal::println);
     failure.exceptionsLine(shrunk.isPresent(), findings).ifPresent(terminal::println);
     exceededGuarantees(failure.spec()).forEach(terminal::println);
@@ -118,7 +109,11 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         .map("  note          a refused call may have caused this. "::concat)
         .ifPresent(terminal::println);
     remarks.forEach(terminal::println);
-    next.forEach(terminal::println);
+    shrunk
+        .map(Shrunk::run)
+        .or(failure::run)
+        .flatMap(FailureOutput::afterStorm)
+        .ifPresent(terminal::println);
     files.forEach(terminal::println);
     if (shrunk.isEmpty() || folder.isEmpty() || !save(shrunk.get(), folder.get())) {
       printClosing(folder, command);
@@ -163,21 +158,20 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       terminal.println("  - " + failure.summary().reason());
       return;
     }
-    Optional<Shrunk> shrunk = failure.spec().isSimulated() ? shrink(failure) : Optional.empty();
+    Optional<Shrunk> shrunk =
+        failure.spec().isSimulated() ? shrink(failure, Optional.empty()) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
-    findings(failure, shrunk, Summary.MAX_FINDING_LINES).stream()
+    findings(failure, shrunk).stream()
         .filter(line -> !above.contains(line) && !line.startsWith(Summary.MODEL_LABEL))
         .forEach(terminal::println);
   }
 
-  private static List<String> findings(
-      CombinedResult.Failure failure, Optional<Shrunk> shrunk, int maxLines) {
+  private static List<String> findings(CombinedResult.Failure failure, Optional<Shrunk> shrunk) {
     return shrunk
         .map(Shrunk::run)
         .or(failure::run)
         .map(run ->
-            Summary.findings(
-                run.verdict().withoutWarning(LoggedExceptions.WARNING), run.record(), maxLines))
+            Summary.findings(run.verdict().withoutWarning(LoggedExceptions.WARNING), run.record()))
         .orElse(List.of("  - " + failure.summary().reason()));
   }
 
@@ -238,7 +232,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * Shrinks a stored run, and explains the result. Returns false if the failure cannot be shrunk.
    */
   public boolean shrinkStored(CombinedResult.Failure failure, Path folder) {
-    Optional<Shrunk> shrunk = withProgress(failure, failure::shrinkEvenIfHang);
+    Optional<Shrunk> shrunk = withProgress(failure, Optional.of(folder), failure::shrinkEvenIfHang);
     shrunk.ifPresent(small -> {
       small.text().forEach(terminal::println);
       save(small, folder);
@@ -246,20 +240,35 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     return shrunk.isPresent();
   }
 
-  public Optional<Shrunk> shrink(CombinedResult.Failure failure) {
+  /**
+   * Shrinks a failed run.
+   *
+   * @param folder where the original run has been saved
+   */
+  public Optional<Shrunk> shrink(CombinedResult.Failure failure, Optional<Path> folder) {
     if (!failure.spec().isSimulated()
         && failure.canShrink()
         && Shrinker.canShrink(failure.run().orElseThrow())) {
       terminal.progress("  shrinking with processes can take over a minute; --no-shrink skips it");
     }
-    return withProgress(failure, failure::shrink);
+    return withProgress(failure, folder, failure::shrink);
   }
 
   private Optional<Shrunk> withProgress(
-      CombinedResult.Failure failure, Function<IntConsumer, Optional<Shrunk>> shrinker) {
-    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      CombinedResult.Failure failure,
+      Optional<Path> folder,
+      Function<IntConsumer, Optional<Shrunk>> shrinker) {
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants);
+        var _ = ShutdownHook.of(() -> printInterrupted(failure, folder))) {
       return shrinker.apply(attempts -> showProgress(failure, attempts));
     }
+  }
+
+  /** Prints what is known about the original run, because its explanation will not follow. */
+  private void printInterrupted(CombinedResult.Failure failure, Optional<Path> folder) {
+    terminal.println("Shrinking was interrupted. The original run:");
+    ("  - " + failure.summary().reason()).lines().forEach(terminal::println);
+    printClosing(folder, command(failure.spec(), folder));
   }
 
   /** Shows the original run's reason on a terminal, until the explanation replaces it. */

@@ -235,7 +235,8 @@ public final class TestCommand extends Subcommand {
       }
       print(Summary.verdictLine(title, verdict, terminal.hasColor()));
       var output = new FailureOutput(terminal, program, flags.store());
-      output.print(failure.get(), output.shrink(failure.get()), path, command, List.of(), files);
+      output.print(
+          failure.get(), output.shrink(failure.get(), path), path, command, List.of(), files);
       return result.validity();
     }
 

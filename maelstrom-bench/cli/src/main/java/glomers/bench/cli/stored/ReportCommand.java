@@ -25,8 +25,6 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "report")
 public final class ReportCommand extends Subcommand {
 
-  private static final int MAX_TRACE_LINES = 14;
-
   @Parameters(paramLabel = "FOLDER")
   Path folder;
 
@@ -52,7 +50,7 @@ public final class ReportCommand extends Subcommand {
         Trace trace = RunReport.trace(anomaly);
         if (trace.hasLines()) {
           print("  - " + trace.title());
-          trace.text(MAX_TRACE_LINES).forEach(line -> print("    " + line));
+          trace.text().forEach(line -> print("    " + line));
           break;
         }
       }
