@@ -6,12 +6,13 @@ import glomers.bench.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the files that remain when the bench is killed during a run. */
+/** Tests what remains when the bench is killed during a run, or interrupted while it shrinks. */
 final class AbortedRunTest {
 
   @TempDir Path directory;
@@ -20,12 +21,11 @@ final class AbortedRunTest {
     return directory.resolve("store/latest");
   }
 
-  /**
-   * Starts the bench as a process, and waits until it has recorded the given number of operations.
-   */
-  private Process begun(int operations) throws IOException, InterruptedException {
-    Process bench =
-        new ProcessBuilder(
+  /** Starts the bench as a process, which tests a generator of unique IDs. */
+  private Process start(String script, String... options) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -37,17 +37,22 @@ final class AbortedRunTest {
                 "unique-ids",
                 "--node-count",
                 "1",
-                "--time-limit",
-                "3600",
                 "--rate",
                 "50",
                 "--store",
                 directory.resolve("store").toString(),
                 "--bin",
-                ShellNode.write(directory, ShellNode.ids("$dest-$count")).toString())
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("out.txt").toFile())
-            .start();
+                ShellNode.write(directory, script).toString()));
+    command.addAll(List.of(options));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(directory.resolve("out.txt").toFile())
+        .start();
+  }
+
+  /** Starts a long run, and waits until it has recorded the given number of operations. */
+  private Process begun(int operations) throws IOException, InterruptedException {
+    Process bench = start(ShellNode.ids("$dest-$count"), "--time-limit", "3600");
     while (bench.isAlive() && lines(latest().resolve("unfinished/history.jsonl")) < operations) {
       Thread.sleep(20);
     }
@@ -88,5 +93,32 @@ final class AbortedRunTest {
     var results = Json.parse(Files.readString(latest().resolve("results.json")));
     assertThat(results.path("verdict").asString()).isEqualTo("crashed");
     assertThat(results.path("stats").path("ok-count").asInt()).isGreaterThan(15);
+  }
+
+  @Tag("integration")
+  @Test
+  void an_interruption_during_shrinking_prints_the_reason_and_the_saved_report()
+      throws IOException, InterruptedException {
+    Path first = directory.resolve("first");
+    Path shrinking = directory.resolve("shrinking");
+    String stallsWhenRestarted =
+        "mkdir '" + first + "' || { touch '" + shrinking + "'; exec sleep 3600; }\ncount=0\n";
+    Process bench =
+        start(
+            ShellNode.ids("same").replace("count=0\n", stallsWhenRestarted),
+            "--time-limit",
+            "1",
+            "--shrink-seconds",
+            "3600");
+    while (bench.isAlive() && !Files.exists(shrinking)) {
+      Thread.sleep(20);
+    }
+
+    bench.destroy();
+    bench.waitFor();
+
+    assertThat(Files.readString(directory.resolve("out.txt")))
+        .containsSubsequence("INVALID", "interrupted", "  - duplicate-id", "  report ")
+        .contains(latest().toRealPath().getFileName() + "/index.html");
   }
 }

@@ -84,8 +84,13 @@ final class Causes {
     this.experiment = experiment;
   }
 
-  /** Tries the most conspicuous candidates first, and returns the first one that is confirmed. */
-  Optional<Explanation> find() {
+  /**
+   * Tries the most conspicuous candidates first, and returns the first one that is confirmed.
+   *
+   * @param fact what the run recorded about the failure. A fact replaces the experiment with a
+   *     later start, which also hides bugs that are unrelated to startup
+   */
+  Optional<Explanation> find(Optional<Explanation> fact) {
     if (!run.isComplete()) {
       return Optional.empty();
     }
@@ -94,7 +99,7 @@ final class Causes {
         .or(this::staleReplies)
         .or(this::delays)
         .or(this::race)
-        .or(this::earlyStart)
+        .or(() -> fact.isEmpty() ? earlyStart() : Optional.empty())
         .or(() -> without(TIMING, Topic.RACE, "With the default timing"));
   }
 

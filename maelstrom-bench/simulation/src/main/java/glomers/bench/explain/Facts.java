@@ -54,6 +54,7 @@ final class Facts {
         .or(facts::malformedReply)
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
+        .or(facts::silenceAfterUpdate)
         .or(facts::overwrite)
         .or(facts::successAfterFailure)
         .or(() -> Obstacles.stuckLock(run))
@@ -164,21 +165,58 @@ final class Facts {
   private Optional<Explanation> noMessages() {
     boolean isSilent =
         run.isComplete()
+            && failed.original().network().servers().sendCount() == 0
             && run.serverMessageCount() == 0
             && !failed.isAboutAvailability()
             && failed.operations().stream()
                 .noneMatch(one -> LOCAL_FUNCTIONS.contains(one.function()))
             && spansNodes()
             && !run.hasForgedSenders();
-    long sent = failed.original().network().servers().sendCount();
-    String sentence =
-        sent == 0
-            ? "The nodes sent no messages to each other or to a service."
-            : format(
-                "This shrunk run has no messages among nodes and services; the original had %,d.",
-                sent);
-    Topic topic = sent == 0 ? Topic.NO_REPLICATION : Topic.OTHER;
-    return Optional.of(new Explanation(topic, sentence, List.of())).filter(_ -> isSilent);
+    String sentence = "The nodes sent no messages to each other or to a service.";
+    return Optional.of(new Explanation(Topic.NO_REPLICATION, sentence, List.of()))
+        .filter(_ -> isSilent);
+  }
+
+  /** Finds an update after which its node sent nothing to a server until the final reads. */
+  private Optional<Explanation> silenceAfterUpdate() {
+    if (!failed.isAboutFinalState()
+        || !run.isComplete()
+        || run.record().isDisturbed()
+        || run.hasForgedSenders()) {
+      return Optional.empty();
+    }
+    Operation read = failed.operations().getLast();
+    return updates()
+        .filter(update -> update.isOk() && !update.node().equals(read.node()))
+        .filter(update -> isSilentUntilFinalReads(update.node(), update.invokedNanos()))
+        .findFirst()
+        .map(update ->
+            new Explanation(
+                Topic.OTHER,
+                format(
+                    "%s received the %s at %s, and sent nothing to another node or a service from then until the final reads.",
+                    update.node(), update.name(), update.began()),
+                List.of(new Event.Invoked(update))));
+  }
+
+  private boolean isSilentUntilFinalReads(String node, long fromNanos) {
+    long untilNanos =
+        run.operations().filter(Operation::isFinal).findFirst().orElseThrow().invokedNanos();
+    return run.sentBy(node).stream()
+        .filter(one -> !one.traced().involvesClient())
+        .noneMatch(one -> one.sentNanos() >= fromNanos && one.sentNanos() < untilNanos);
+  }
+
+  /** Returns the operations that wrote the anomaly's values, or that contribute to its sum. */
+  private Stream<Operation> updates() {
+    Subjects subjects = Subjects.of(failed.anomaly().orElseThrow());
+    boolean isSum = subjects.items().isEmpty();
+    return run.operations()
+        .filter(one -> one.invokedNanos() <= failed.endNanos())
+        .filter(one ->
+            isSum
+                ? one.function().equals("add") && one.input().asLong(0) != 0
+                : subjects.isWrittenBy(one));
   }
 
   /** Returns whether the anomaly's operations, or the updates before a final read, span nodes. */
@@ -226,16 +264,7 @@ final class Facts {
         || run.record().origins().byMessage().isEmpty()) {
       return Optional.empty();
     }
-    Subjects subjects = Subjects.of(failed.anomaly().get());
-    boolean isSum = subjects.items().isEmpty();
-    Stream<Operation> writes =
-        run.operations()
-            .filter(one -> one.invokedNanos() <= failed.endNanos())
-            .filter(one ->
-                isSum
-                    ? one.function().equals("add") && one.input().asLong(0) != 0
-                    : subjects.isWrittenBy(one));
-    return Stream.concat(writes, failed.operations().stream())
+    return Stream.concat(updates(), failed.operations().stream())
         .filter(Operation::isOk)
         .flatMap(one -> run.requestOf(one).flatMap(this::successAfterFailure).stream())
         .findFirst();

@@ -170,8 +170,18 @@ final class Snippets {
             .map(origins::place)
             .collect(joining(", from "));
     String label = format("%s sent %s to %s%s", sent.src(), name(sent), sent.dest(), occasion);
-    return Snippet.of(
-        site, callers.isEmpty() ? label : label + " (called from " + callers + ")", origins);
+    String calledFrom = callers.isEmpty() ? "" : " (called from " + callers + ")";
+    return Snippet.of(site, label + calledFrom + waitAt(site, sent, run), origins);
+  }
+
+  /** Reports a thread that was still waiting at the line of a request which got no reply. */
+  private static String waitAt(Origin.Frame site, Message sent, RecordQueries run) {
+    return run.record().finalState().blockedThreads().getOrDefault(sent.src(), List.of()).stream()
+        .filter(_ -> sent.isRequest() && sent.reply().filter(Message::hasArrived).isEmpty())
+        .filter(thread -> thread.origin().stack().contains(site))
+        .findFirst()
+        .map(thread -> format("; a %s was still waiting here when the run ended", thread.noun()))
+        .orElse("");
   }
 
   private static String name(Message message) {

@@ -78,9 +78,14 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
   private static String variant(Anomaly anomaly, CheckedRun failed) {
     RunRecord run = failed.record();
     if (run.failure().isPresent()) {
+      // Whether a node's output is valid depends on the cluster: a message to a node that shrinking
+      // has removed is no bug.
+      boolean isInvalidOutput = !run.failure().get().isCrash() && !run.isRunaway();
+      String cluster = isInvalidOutput ? run.options().nodes().toString() : "";
       // Ignore the numbers in an exception, such as indexes, lengths and addresses, which vary
       // between runs. Keep a wrong reply that precedes the abort.
-      return run.finalState()
+      return cluster
+          + run.finalState()
               .exceptions()
               .getOrDefault(run.failure().get().ended(), "")
               .replaceAll("0x\\p{XDigit}+|\\d+", "")

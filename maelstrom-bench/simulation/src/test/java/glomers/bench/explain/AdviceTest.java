@@ -85,7 +85,7 @@ final class AdviceTest {
     CheckedRun replay = CheckedRun.recorded(RunSpec.of(shrunk.plan(), test.program()));
 
     assertThat(BuggyNodes.screen(shrunk.run()))
-        .contains("This shrunk run has no messages")
+        .contains("sent nothing to another node or a service from then until the final reads")
         .doesNotContain("The nodes sent no messages", NO_REPLICATION);
     assertThat(shrunk.run().verdict().evidence().explanations())
         .noneMatch(one -> one.topic() == Topic.NO_REPLICATION);
