@@ -4,7 +4,6 @@ import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.checker.Anomaly;
-import glomers.bench.node.log.DataRace;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
@@ -66,24 +65,23 @@ public final class Summary {
     }
     reasons.stream().skip(leadingCount).map(Summary::item).forEach(lines::addAll);
     unlistedAnomalies(verdict).ifPresent(lines::add);
-    model(verdict, record).ifPresent(lines::add);
-    // Counts of messages add nothing to a trace that has every message.
-    boolean isTracedWhole = verdict.hasSymptom() && TraceSelector.isWhole(record);
+    // The models that held in a shrunk run say nothing about the program, and its trace says more
+    // than the counts of its messages.
+    boolean isShrunk = verdict.hasSymptom() && TraceSelector.isShrunk(record);
+    CheckedModels.of(verdict, record.checkedHistory())
+        .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
+        .map(models -> MODEL_LABEL + (isShrunk ? models.requirement() : models.describe()))
+        .ifPresent(lines::add);
     Evidence evidence = verdict.evidence();
-    (isTracedWhole ? evidence.log() : evidence.lines()).forEach(line -> lines.add("  " + line));
+    (isShrunk ? evidence.log() : evidence.lines()).forEach(line -> lines.add("  " + line));
     verdict.sentences(Diagnostic.Kind.ADVICE).forEach(hint -> lines.add("  hint          " + hint));
     return lines;
   }
 
-  /**
-   * Returns a verdict's reasons. A failure omits warnings and undecided checks, because they do not
-   * explain it. A data race may explain it.
-   */
+  /** Returns a verdict's reasons. Checks that stayed undecided do not explain a failure. */
   private static List<String> reasons(RunVerdict verdict) {
     List<String> reasons = new ArrayList<>(verdict.reasons());
     if (verdict.hasSymptom()) {
-      reasons.removeAll(
-          verdict.withoutWarning(DataRace.WARNING).sentences(Diagnostic.Kind.WARNING));
       reasons.removeAll(verdict.sentences(Diagnostic.Kind.UNDECIDED));
     }
     return reasons;
@@ -97,14 +95,6 @@ public final class Summary {
         .mapToInt(traced -> reasons.lastIndexOf(traced) + 1)
         .max()
         .orElse(0);
-  }
-
-  private static Optional<String> model(RunVerdict verdict, RunRecord record) {
-    // The models that held in a shrunk run say nothing about the program.
-    boolean isShrunk = verdict.hasSymptom() && TraceSelector.isShrunk(record);
-    return CheckedModels.of(verdict, record.checkedHistory())
-        .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
-        .map(models -> MODEL_LABEL + (isShrunk ? models.requirement() : models.describe()));
   }
 
   /** Formats a reason as an item of a list. Its further lines are indented below it. */

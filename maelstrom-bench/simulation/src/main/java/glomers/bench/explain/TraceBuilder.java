@@ -66,7 +66,7 @@ final class TraceBuilder {
     this.run = run;
     this.anomaly = anomaly;
     this.subjects = Subjects.of(anomaly);
-    this.operationText = new OperationText(anomaly, TraceSelector.isWhole(run.record()));
+    this.operationText = new OperationText(anomaly, TraceSelector.isSmall(run.record()));
   }
 
   /** Adds an event that an explanation is about. */

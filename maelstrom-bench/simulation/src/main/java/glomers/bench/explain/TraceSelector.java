@@ -114,12 +114,8 @@ public final class TraceSelector {
     return traces;
   }
 
-  /** Returns whether a run is small enough for its trace to have all of its events. */
-  static boolean isWhole(RunRecord record) {
-    return isSmall(record) && !record.isRunaway();
-  }
-
-  private static boolean isSmall(RunRecord record) {
+  /** Returns whether a run is small enough for its trace to have all of its operations. */
+  static boolean isSmall(RunRecord record) {
     return record.messages().size() <= MAX_TINY_MESSAGES
         && record.checkedHistory().stream().filter(not(Operation::isFinal)).count()
             <= (isShrunk(record) ? MAX_SHRUNK_OPERATIONS : MAX_TINY_OPERATIONS);
