@@ -22,7 +22,6 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
-import glomers.kafka.topics.WriteTimeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,8 +74,9 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
   /** A reply that is held back until this node has applied the entry at an offset. */
   private record HeldReply(int offset, Message<?> request, Reply reply) {}
 
-  private static final Duration TIMEOUT =
-      WriteTimeout.forLatency(Guarantees.leader().longestLatency());
+  /** Clients wait for 5 s. The other 500 ms allow for the request's wait before it arrived. */
+  private static final Duration TIMEOUT = Duration.ofMillis(4_500);
+
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
   private static final Duration FOREVER = Duration.ofDays(36_500);
   private static final ErrorReply NO_QUORUM =

@@ -19,7 +19,6 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
-import glomers.kafka.topics.WriteTimeout;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,12 +44,11 @@ public final class OwnerNode implements Node<Request, OwnerNode.Forward> {
   @JsonTypeName("forward")
   public record Forward(RequestId id, String key, JsonNode message) implements PeerMessage {}
 
-  /** Gives up slightly before Maelstrom's clients do, which wait for 5 s. */
+  /** Clients wait for 5 s. The other 500 ms allow for the request's wait before it arrived. */
+  private static final Duration TIMEOUT = Duration.ofMillis(4_500);
+
   private static final RetryPolicy RETRY =
-      new RetryPolicy(
-          Duration.ofMillis(300),
-          Duration.ofSeconds(1),
-          WriteTimeout.forLatency(Guarantees.owner().longestLatency()));
+      new RetryPolicy(Duration.ofMillis(300), Duration.ofSeconds(1), TIMEOUT);
 
   // These three fields hold only the keys that this node owns.
   final MemoryLog<Send> log;

@@ -47,7 +47,7 @@ class OwnerRulesTest {
     log.cluster().isolate("n1");
     var stranded = log.send("n0", "a", 2);
     var other = log.send("n0", "b", 3);
-    log.runMillis(5_000);
+    log.runMillis(4_600);
     assertThat(stranded.error().is(ErrorCode.TIMEOUT)).isTrue();
     assertThat(other.isOk()).isTrue();
 

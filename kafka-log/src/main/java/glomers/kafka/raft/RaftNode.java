@@ -85,20 +85,18 @@ public final class RaftNode implements Node<Request, RaftMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Send(String key, JsonNode message) ->
-          forwarding.submit(request, new Command.Publish(idOf(request), key, message));
-      case CommitOffsets(Map<String, Long> offsets) ->
-          forwarding.submit(request, new Command.CommitOffsets(idOf(request), offsets));
+      case Send(String key, JsonNode message) -> {
+        RequestId id = RequestId.orRandom(request, context);
+        forwarding.submit(request, new Command.Publish(id, key, message));
+      }
+      case CommitOffsets(Map<String, Long> offsets) -> {
+        RequestId id = RequestId.orRandom(request, context);
+        forwarding.submit(request, new Command.CommitOffsets(id, offsets));
+      }
       case Poll(Map<String, Long> from) -> context.reply(request, topics.poll(from));
       case ListCommittedOffsets(List<String> keys) ->
           context.reply(request, new ListCommittedOffsetsOk(topics.committedOffsets().of(keys)));
     }
-  }
-
-  /** A request without a msg_id is never a retry, so it gets a random ID. */
-  private RequestId idOf(Message<Request> request) {
-    return RequestId.of(request, context)
-        .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
   }
 
   @Override
