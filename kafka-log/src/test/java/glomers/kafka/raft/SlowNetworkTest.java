@@ -49,6 +49,7 @@ class SlowNetworkTest {
   private final List<Body> replies = new ArrayList<>();
   private final Set<Long> termsWithLeader = new HashSet<>();
   private long nowNanos;
+  private long msgId;
 
   @ParameterizedTest
   @CsvSource({"3, 320", "3, 1000", "2, 1000", "5, 1000"})
@@ -76,6 +77,20 @@ class SlowNetworkTest {
     assertThat(termsWithLeader).hasSize(1);
   }
 
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"3, n0", "3, n1", "5, n1"})
+  void consecutive_sends_of_the_largest_value_succeed(int nodes, String node) {
+    start(nodes, /* latencyMillis= */ 1);
+    for (int sent = 1; sent <= 4; sent++) {
+      sendBytes(node, (int) WireSize.MAX_VALUE_BYTES);
+      for (int millis = 0; millis < 5_000 && replies.size() < sent; millis++) {
+        runMillis(1);
+      }
+      assertThat(replies).hasSize(sent).hasOnlyElementsOfType(SendOk.class);
+    }
+  }
+
   private void start(int nodes, int latencyMillis) {
     List<String> names = IntStream.range(0, nodes).mapToObj(i -> "n" + i).toList();
     for (String name : names) {
@@ -90,7 +105,7 @@ class SlowNetworkTest {
 
   private void sendBytes(String node, int bytes) {
     Send send = new Send(node, StringNode.valueOf("x".repeat(bytes)));
-    var request = new Message<>("c1", node, send, OptionalLong.of(1), OptionalLong.empty());
+    var request = new Message<>("c1", node, send, OptionalLong.of(++msgId), OptionalLong.empty());
     hosts.get(node).receive(new Inbound.Delivered(request));
   }
 

@@ -16,6 +16,7 @@ import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.Message;
 import glomers.kafka.raft.RaftMessage.AppendEntries;
+import glomers.kafka.raft.RaftMessage.ExpectDelay;
 import glomers.kafka.testing.ScriptedNode;
 import glomers.kafka.testing.Setup;
 import glomers.kafka.topics.Command.NoOp;
@@ -74,6 +75,24 @@ class ClientsTest {
       n0.runMillis(gapMillis);
       n0.receive("n1", peer("n1").storedUpTo(1));
     }
+    var replies = n0.request(sendOf("k", 7));
+    n0.runMillis(timeoutMillis - 1);
+    assertThat(replies).isEmpty();
+
+    n0.runMillis(2);
+    assertThat(errorCodes(replies)).containsExactly(ErrorCode.TIMEOUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2400, 4500", "2401, 3900"})
+  void a_silence_starts_only_after_the_announced_transfer_time(int gapMillis, int timeoutMillis) {
+    for (int i = 0; i < 12; i++) {
+      n0.runMillis(100);
+      n0.receive("n1", peer("n1").storedUpTo(1));
+    }
+    n0.receive("n1", new ExpectDelay(/* term= */ 1, /* delayMillis= */ 2_000));
+    n0.runMillis(gapMillis);
+    n0.receive("n1", peer("n1").storedUpTo(1));
     var replies = n0.request(sendOf("k", 7));
     n0.runMillis(timeoutMillis - 1);
     assertThat(replies).isEmpty();

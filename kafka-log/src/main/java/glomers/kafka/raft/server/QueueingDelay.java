@@ -5,6 +5,7 @@ import glomers.core.message.Message;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.kafka.raft.RaftMessage;
+import glomers.kafka.raft.RaftMessage.ExpectDelay;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -39,12 +40,14 @@ public final class QueueingDelay {
     return context.nanoTime() < drainedNanos ? MAX_LATENCY : MAX_STEADY_GAP;
   }
 
-  private void notePeerMessage() {
+  private void notePeerMessage(RaftMessage message) {
     long nowNanos = context.nanoTime();
     if (nowNanos > silenceStartsNanos) {
       drainedNanos = nowNanos + DRAIN_TIME.toNanos();
     }
-    silenceStartsNanos = nowNanos + MAX_STEADY_GAP.toNanos();
+    // The time that an announced batch travels is not a silence.
+    long announcedMillis = message instanceof ExpectDelay notice ? notice.delayMillis() : 0;
+    silenceStartsNanos = nowNanos + MAX_STEADY_GAP.plusMillis(announcedMillis).toNanos();
   }
 
   /** Wraps a node, to see when its peers' messages arrive. */
@@ -57,7 +60,7 @@ public final class QueueingDelay {
 
       @Override
       public void onPeerMessage(Message<RaftMessage> message) {
-        notePeerMessage();
+        notePeerMessage(message.body());
         node.onPeerMessage(message);
       }
 
