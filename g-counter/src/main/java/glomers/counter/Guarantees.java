@@ -5,7 +5,6 @@ import static glomers.core.node.Hardship.KILL;
 import static glomers.core.node.Hardship.ONE_WAY;
 import static glomers.core.node.Hardship.REPETITION;
 
-import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
 import glomers.core.node.Promises.Durability;
@@ -32,17 +31,16 @@ public final class Guarantees {
     return Promises.DEFAULTS;
   }
 
-  /** Returns the guarantees of a step that gossips once per round and deduplicates requests. */
-  public static Promises turns(Duration round) {
+  /** Declares no freshness, because an add may need one round for each peer to reach a node. */
+  static Promises turns() {
     return Promises.DEFAULTS
         .alsoTolerating(ONE_WAY, CLOCK, REPETITION, KILL)
         .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
-        .totallyAvailable()
-        .freshWithin(Duration.ofMillis(Math.max(3_000, 12 * round.toMillis())));
+        .totallyAvailable();
   }
 
-  /** Returns the guarantees of {@code turns}. With a disk, all nodes may crash. */
-  public static Promises quiescent(Duration round, Options options) {
-    return turns(round).withJournal(options);
+  /** Returns the guarantees of {@code quiescent} without a disk, for up to 25 nodes. */
+  public static Promises quiescent(Duration round) {
+    return turns().freshWithin(Duration.ofMillis(Math.max(3_000, 12 * round.toMillis())));
   }
 }

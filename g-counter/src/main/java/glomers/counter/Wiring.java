@@ -31,7 +31,7 @@ final class Wiring {
 
   static NodeProgram<Request, TurnsNode.State> turns(Function<Context, TurnsNode> newNode) {
     return NodeProgram.of(Request.class, TurnsNode.State.class, newNode::apply)
-        .promising(Guarantees.turns(TurnsNode.ROUND));
+        .promising(Guarantees.turns());
   }
 
   static NodeProgram<Request, QuiescentNode.Gossip> quiescent(

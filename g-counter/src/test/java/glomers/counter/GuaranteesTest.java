@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import glomers.bench.junit.Seeds;
 import glomers.bench.junit.Simulated;
+import glomers.bench.options.TestOptions;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
@@ -86,6 +87,30 @@ final class GuaranteesTest {
     assertThat(promisesOf("quiescent", "--data", "simulated"))
         .extracting(Promises::down, Promises::durability)
         .containsExactly(Down.ALL, Durability.CLUSTER);
+  }
+
+  @Tag("integration")
+  @Test
+  void in_a_partitioned_cluster_of_25_only_quiescent_is_fresh_within_three_seconds() {
+    Seeds large =
+        Seeds.of(
+            TestOptions.defaults("g-counter", /* nodes= */ 25)
+                .with("--time-limit 40 --rate 100 --nemesis partition"),
+            /* seeds= */ 3);
+
+    large.with("--max-stale 3").areValid(step("quiescent"));
+    large.with("--max-stale 3").show("stale-read", step("turns"));
+    large.with("--max-stale 6.5").areValid(step("turns")); // 24 rounds take 6 s
+  }
+
+  @Test
+  void quiescent_adds_only_freshness_to_the_guarantees_of_turns() {
+    Promises turns = promisesOf("turns");
+
+    assertThat(turns.staleness()).isEmpty();
+    assertThat(promisesOf("quiescent"))
+        .isEqualTo(turns.freshWithin(Duration.ofSeconds(3)))
+        .isEqualTo(QuiescentProgram.faultTolerance(Duration.ofMillis(250)));
   }
 
   @Test

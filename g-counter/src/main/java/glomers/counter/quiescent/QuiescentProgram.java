@@ -27,9 +27,9 @@ public final class QuiescentProgram implements NodeProgram<Request, QuiescentNod
     this.newNode = newNode;
   }
 
-  /** Returns {@link Guarantees#turns}. */
+  /** Returns {@link Guarantees#quiescent}. */
   public static Promises faultTolerance(Duration roundLength) {
-    return Guarantees.turns(roundLength);
+    return Guarantees.quiescent(roundLength);
   }
 
   @Override
@@ -53,7 +53,7 @@ public final class QuiescentProgram implements NodeProgram<Request, QuiescentNod
 
   @Override
   public Promises promises(Options options) {
-    return Guarantees.quiescent(roundLength(options), options);
+    return faultTolerance(roundLength(options)).withJournal(options);
   }
 
   @Override
