@@ -1,5 +1,7 @@
 package glomers.core.runtime.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
@@ -36,20 +39,17 @@ public final class MembersFile {
    */
   public static void checkAndRecord(
       Path folder, String self, List<String> members, Consumer<String> log) {
-    Path file = fileOf(folder, self);
+    Path file = folder.resolve(self + ".members");
     try {
       for (String member : members) {
         if (hasData(folder, member)) {
-          requireMembers(fileOf(folder, member), members);
+          requireMembers(folder.resolve(member + ".members"), members);
         }
       }
       if (read(file).isEmpty() && hasData(folder, self)) {
-        log.accept(
-            String.format(
-                Locale.ROOT,
-                "assuming that the journal belongs to the cluster %s. If it does not, stop the nodes, and delete the .members files in %s",
-                members,
-                folder));
+        String advice =
+            "If it does not, stop the nodes, and delete the .members files in " + folder;
+        log.accept("assuming that the journal belongs to the cluster " + members + ". " + advice);
       }
       if (!read(file).equals(members)) {
         Path temporary = folder.resolve(file.getFileName() + ".new");
@@ -67,27 +67,27 @@ public final class MembersFile {
 
   private static void requireMembers(Path file, List<String> members) throws IOException {
     List<String> recorded = read(file);
-    if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(members))) {
-      String text =
-          String.format(
-              Locale.ROOT,
-              "cannot use %s: %s says that its data belongs to the cluster %s, but init lists %s. The data is"
-                  + " unchanged. Start the original nodes, or give this cluster another %s folder",
-              file.toAbsolutePath().getParent(),
-              file.getFileName(),
-              recorded,
-              members,
-              Journal.OPTION);
+    if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(names(members.stream())))) {
+      String format =
+          "cannot use %s: it says that the data belongs to the cluster %s, but init lists %s. The data is unchanged."
+              + " Start the original nodes, or give this cluster another %s folder."
+              + " If you have edited the file, save it as UTF-8 with one name per line";
+      Path path = file.toAbsolutePath();
+      String text = String.format(Locale.ROOT, format, path, recorded, members, Journal.OPTION);
       throw new UncheckedIOException(text, new IOException(text));
     }
   }
 
   /** Returns no members for a journal of an earlier release, which did not record them. */
   private static List<String> read(Path file) throws IOException {
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+    return names(new String(bytes, hasUtf16Mark ? UTF_16 : UTF_8).lines());
   }
 
-  private static Path fileOf(Path folder, String node) {
-    return folder.resolve(node + ".members");
+  /** Drops what an editor may add: a byte order mark, spaces around a name, and blank lines. */
+  private static List<String> names(Stream<String> lines) {
+    Stream<String> trimmed = lines.map(line -> line.replaceAll("[\\h\\p{Cf}]", " ").strip());
+    return trimmed.filter(name -> !name.isEmpty()).toList();
   }
 }

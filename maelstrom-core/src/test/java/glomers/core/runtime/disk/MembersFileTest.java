@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MembersFileTest {
 
@@ -62,6 +67,56 @@ final class MembersFileTest {
         .asString()
         .contains("assuming that the journal belongs to the cluster [n0, n1]");
     assertThatThrownBy(() -> start("n0", ALONE)).hasMessageContaining("the cluster [n0, n1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "n0\r\nn1\r\n",
+        "n0\rn1\r",
+        "n0\nn1",
+        "\uFEFFn0\nn1\n",
+        "\nn0\n \nn1\n\n",
+        " n0\t\nn1\u00A0\u200B\n"
+      })
+  void the_file_opens_with_the_line_ends_and_spaces_that_an_editor_may_add(String text)
+      throws IOException {
+    assertOnlyThePairStarts(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void the_file_opens_in_utf_16_with_a_byte_order_mark(Charset charset) throws IOException {
+    assertOnlyThePairStarts("\uFEFFn0\r\nn1\r\n".getBytes(charset));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'n0, n1', UTF-8", "'n0\nn1', UTF-16LE", "'n0\nn1\u00E9', ISO-8859-1"})
+  void the_error_for_another_layout_or_encoding_says_how_to_save_the_file(
+      String text, Charset charset) throws IOException {
+    storeData("n0");
+    Files.writeString(folder.resolve("n0.members"), text, charset);
+
+    assertThatThrownBy(() -> start("n0", PAIR))
+        .hasMessageContainingAll("n0.members", "save it as UTF-8 with one name per line");
+  }
+
+  @Test
+  void names_with_spaces_match_the_file_that_the_node_wrote() throws IOException {
+    List<String> members = List.of("n0", " node 1 ");
+    start("n0", members);
+    storeData("n0");
+
+    assertThatCode(() -> start("n0", members)).doesNotThrowAnyException();
+  }
+
+  private void assertOnlyThePairStarts(byte[] membersFile) throws IOException {
+    storeData("n0");
+    Files.write(folder.resolve("n0.members"), membersFile);
+
+    assertThatThrownBy(() -> start("n0", ALONE)).hasMessageContaining("the cluster [n0, n1],");
+    start("n0", PAIR);
+    assertThat(log).isEmpty();
   }
 
   private void start(String node, List<String> members) {
