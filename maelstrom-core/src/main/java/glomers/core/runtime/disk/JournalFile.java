@@ -39,8 +39,8 @@ import java.util.zip.CRC32;
  * <p>An empty line, which is not checksummed, marks everything above it as synced. It is written
  * before any message that depends on those records. A power failure can corrupt only the unsynced
  * lines below the last empty line, so recovery truncates the journal at the first corrupt one, and
- * logs that. It syncs the remaining records before the node sends any message. Corruption anywhere
- * else ends the node. In a file without empty lines, only the last line may be incomplete.
+ * logs that. It syncs the remaining records before the node sends any message. Corruption above an
+ * empty line ends the node. In a file without empty lines, only the last line may be incomplete.
  *
  * <p>Not thread-safe.
  */

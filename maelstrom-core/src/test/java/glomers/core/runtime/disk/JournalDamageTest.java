@@ -76,6 +76,21 @@ final class JournalDamageTest {
     }
   }
 
+  /** The zeros also erase the marks of the syncs, so the damage looks like a torn write. */
+  @Test
+  void a_journal_whose_end_is_zeroed_loses_the_acknowledged_records_there_and_logs_that() {
+    byte[] zeroed = afterKill.clone();
+    int secondBatch = new String(zeroed, StandardCharsets.UTF_8).indexOf("{\"delta\":3}");
+    Arrays.fill(zeroed, secondBatch, zeroed.length, (byte) 0);
+    List<Added> records = new ArrayList<>();
+    List<String> log = new ArrayList<>();
+
+    var _ = new JournalFile<>(diskWith(zeroed), "n0", Added.class, records::add, log::add);
+
+    assertThat(records).isEqualTo(ACKNOWLEDGED.subList(0, BATCH_RECORDS));
+    assertThat(log).singleElement().asString().startsWith("truncated an incomplete write");
+  }
+
   @Test
   void a_hole_anywhere_in_an_unsynced_batch_needs_no_repair() {
     byte[] unmarked = Arrays.copyOf(afterKill, afterKill.length - 1);
