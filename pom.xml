@@ -18,7 +18,10 @@
     <url>https://github.com/${repository}</url>
   </scm>
 
-  <!-- Maven moves only the two modules of the bench that the challenges' tests need in front of the challenges. -->
+  <!--
+    The bench is listed last, so that the challenges are built and tested early. Their tests use two of the bench's modules,
+    checkers and simulation, so Maven builds those two before the challenges.
+  -->
   <modules>
     <module>maelstrom-core/codecs</module>
     <module>maelstrom-core</module>
@@ -63,7 +66,7 @@
     <tests.accessOptions/>
     <!-- This folder holds JUnit's settings. -->
     <maven.test.additionalClasspath>${maven.multiModuleProjectDirectory}/.mvn/tests</maven.test.additionalClasspath>
-    <!-- Further options of the test JVMs. ${argLine} has those of -DargLine, and @{argLine} those that a plugin such as JaCoCo sets. -->
+    <!-- Further options of the test JVMs. The tests read this property twice: as ${argLine} for -DargLine, and as @{argLine} for a plugin such as JaCoCo. -->
     <argLine/>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
