@@ -68,10 +68,11 @@ public final class Main implements Runnable {
 
   static void runAndExit(List<String> arguments, LimitClock clock) {
     Locale.setDefault(Locale.ROOT); // for libraries, the compiler and simulated Java nodes
+    Terminal terminal = Terminal.standard(); // may replace System.err
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
     MemoryShortage.endsTheProcess(STATUS_BROKEN, err);
     try {
-      System.exit(run(new Session(Terminal.standard(), err, arguments, clock)));
+      System.exit(run(new Session(terminal, err, arguments, clock)));
     } catch (Error e) { // for example, out of memory; the JVM's own status 1 means "invalid"
       System.exit(breakdown(e, err));
     }

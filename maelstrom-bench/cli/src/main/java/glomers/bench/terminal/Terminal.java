@@ -3,6 +3,7 @@ package glomers.bench.terminal;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import java.io.Console;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -66,6 +67,10 @@ public final class Terminal {
     this.hasColor = hasColor;
   }
 
+  /**
+   * Returns the terminal of this process. From then on, any output to STDERR erases its progress
+   * line.
+   */
   public static Terminal standard() {
     Console console = System.console();
     Terminal detected = of(System.out, console != null && console.isTerminal(), System.getenv());
@@ -74,7 +79,21 @@ public final class Terminal {
     }
     var terminal = new Terminal(System.out, true, detected.hasColor, windowColumns());
     Runtime.getRuntime().addShutdownHook(new Thread(terminal::endProgress));
+    System.setErr(terminal.erasingProgress(System.err));
     return terminal;
+  }
+
+  /** Returns a stream that erases the progress line before it writes to the given stream. */
+  PrintStream erasingProgress(PrintStream errors) {
+    var erasing =
+        new FilterOutputStream(errors) {
+          @Override
+          public void write(byte[] bytes, int offset, int length) {
+            eraseProgress();
+            errors.write(bytes, offset, length);
+          }
+        };
+    return new PrintStream(erasing, true, errors.charset());
   }
 
   /** Asks {@code stty} for the width of the window, because the JDK has no API for it. */
@@ -151,12 +170,17 @@ public final class Terminal {
   }
 
   private synchronized void print(List<String> rows) {
-    if (isLineOpen) {
-      out.print(ERASE_LINE);
-      isLineOpen = false;
-    }
+    eraseProgress();
     rows.forEach(out::println);
     out.flush();
+  }
+
+  private synchronized void eraseProgress() {
+    if (isLineOpen) {
+      out.print(ERASE_LINE);
+      out.flush();
+      isLineOpen = false;
+    }
   }
 
   /**
@@ -180,7 +204,7 @@ public final class Terminal {
   /** Erases the progress line for good, for example after Ctrl-C. */
   synchronized void endProgress() {
     isExiting = true;
-    print(List.of());
+    eraseProgress();
   }
 
   /**
@@ -191,7 +215,7 @@ public final class Terminal {
    * @return a listener to call with each checker's name when that checker starts
    */
   public Consumer<String> analysis(int operations, boolean isSimulated) {
-    String what = "  analysing " + PlainText.count(operations, "operation");
+    String what = "  analyzing " + PlainText.count(operations, "operation");
     if (!isSimulated || isInteractive || operations >= MANY_OPERATIONS) {
       progress(what);
     }
@@ -221,6 +245,7 @@ public final class Terminal {
 
   /** Starts a child process. The caller must call {@link #relayOutput} and terminate the child. */
   public Process start(ProcessBuilder builder) throws IOException {
+    eraseProgress();
     // With inherited streams, the child can detect whether it writes to a terminal.
     Process process =
         (isStandardOutput ? builder.inheritIO() : builder.redirectErrorStream(true)).start();

@@ -7,11 +7,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Breaks a line of prose between words, and indents the continuation below the line's text.
- * Verdicts, commands, paths, Markdown tables and quoted source stay whole, so that they can be
- * copied, or matched by a script.
+ * Commands, paths, Markdown tables and quoted source stay whole, so that they can be copied.
  */
 final class WordWrap {
   /** Matches the start of a line that is not prose. */
@@ -20,14 +20,19 @@ final class WordWrap {
           String.join(
               "|",
               "[ >]*(\\d+ )?\\|", // a row of a Markdown table, or a numbered line of source
-              " *(VALID|INVALID|UNKNOWN|ABORTED|OVER LIMIT)\\b",
               "  (report|its report|files|reproduce)  "));
+
+  /** Matches a verdict, which may be colored, and the gap that separates it from its text. */
+  private static final Pattern VERDICT =
+      Pattern.compile(
+          " *(\u001b\\[[\\d;]*m)?(VALID|INVALID|UNKNOWN|ABORTED|OVER LIMIT)\\b.*?  (?=\\S)");
 
   /** Matches what precedes a line's text. */
   private static final Pattern MARGIN =
       Pattern.compile(
           String.join(
               "|",
+              VERDICT.pattern(),
               " *(-|-->) ", // a bullet
               " +-?[\\d.,]+ s  .{1,16}?  +", // a trace's time and actors
               "  [a-z].{11}  (?=\\S)", // a label
@@ -60,9 +65,16 @@ final class WordWrap {
     if (width(line) <= columns || VERBATIM.matcher(withoutColor(line)).lookingAt()) {
       return List.of(line);
     }
+    Matcher verdict = VERDICT.matcher(line);
+    if (verdict.lookingAt() && width(verdict.group()) > columns / 2) {
+      // A verdict under two rule sets leaves too little room beside it.
+      String text = " ".repeat(MIN_INDENT) + line.substring(verdict.end());
+      return Stream.concat(Stream.of(verdict.group().stripTrailing()), rows(text, columns).stream())
+          .toList();
+    }
     Matcher margin = MARGIN.matcher(line);
     String row = margin.lookingAt() ? margin.group() : "";
-    String indent = " ".repeat(Math.min(Math.max(row.length(), MIN_INDENT), columns / 2));
+    String indent = " ".repeat(Math.min(Math.max(width(row), MIN_INDENT), columns / 2));
     List<String> rows = new ArrayList<>();
     boolean hasText = false;
     for (String piece : pieces(line.substring(row.length()))) {

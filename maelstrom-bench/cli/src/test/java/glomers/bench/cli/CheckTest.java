@@ -25,7 +25,7 @@ final class CheckTest {
   private BenchCli check(String options, String history, Charset charset) throws IOException {
     Path file = Files.writeString(folder.resolve("history"), history, charset);
     BenchCli run = BenchCli.run("check --no-store -w " + options + " " + file);
-    return new BenchCli(run.status(), run.out().replaceFirst("^ +analysing.*\\n", ""), run.err());
+    return new BenchCli(run.status(), run.out().replaceFirst("^ +analyzing.*\\n", ""), run.err());
   }
 
   @Test

@@ -72,6 +72,20 @@ final class TerminalTest {
   }
 
   @Test
+  void a_progress_line_is_erased_before_an_error_is_printed() {
+    String output =
+        output(
+            true,
+            terminal -> {
+              PrintStream errors = terminal.erasingProgress(terminal.out());
+              terminal.progress("  build         running");
+              errors.print("The build failed");
+              errors.print(".");
+            });
+    assertThat(output).contains("running").endsWith("\r\u001b[KThe build failed.");
+  }
+
+  @Test
   void an_error_is_not_wrapped_without_a_terminal() {
     String message = "word ".repeat(20);
     assertThat(terminal(false, Map.of()).wrapError(message)).isEqualTo(message);

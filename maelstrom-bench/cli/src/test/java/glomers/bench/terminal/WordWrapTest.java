@@ -30,14 +30,28 @@ final class WordWrapTest {
         "  report        store/broadcast/20270102T184247.974/index.html",
         "  reproduce     sh -c 'make all' && ./bench test --bin node --seed 1",
         "  files         my runs/broadcast/a deleted run",
-        "VALID  broadcast, 5 nodes, 20 s at 10 ops/s, seed 1",
-        "\u001b[1;31mINVALID\u001b[0m  3c fails under the course's conditions",
-        "  OVER LIMIT  3d needs too many messages",
         "| mnb | VALID | 1.50 | 1,500 | 204, max 376 |",
         "  >   70 |     .forEach(neighbor -> context.send(neighbor, forward));"
       })
-  void verdicts_paths_commands_tables_and_source_lines_stay_whole(String line) {
+  void paths_commands_tables_and_source_lines_stay_whole(String line) {
     assertThat(WordWrap.rows(line, 30)).containsExactly(line);
+  }
+
+  @Test
+  void a_verdict_breaks_between_words_and_continues_below_its_text() {
+    assertThat(WordWrap.rows("VALID  broadcast, 5 nodes, 20 s at 10 ops/s, seed 1", 50))
+        .containsExactly("VALID  broadcast, 5 nodes, 20 s at 10 ops/s,", "       seed 1");
+    String invalid = "\u001b[1;31mINVALID\u001b[0m";
+    assertThat(WordWrap.rows(invalid + "  3c fails under the course's conditions", 36))
+        .containsExactly(invalid + "  3c fails under the course's", "         conditions");
+  }
+
+  @Test
+  void a_verdict_under_two_rule_sets_gets_a_row_of_its_own() {
+    String verdict = "\u001b[1;31mVALID by Maelstrom's rules, INVALID by ours\u001b[0m";
+    String title = "  txn-rw-register, 2 nodes, 20 s at 1000 ops/s, seed 1";
+    assertThat(WordWrap.rows(verdict + title, 80)).containsExactly(verdict, title);
+    assertThat(WordWrap.rows(verdict + title, 100)).containsExactly(verdict + title);
   }
 
   @Test
