@@ -17,7 +17,7 @@ public interface RunArchive {
    *
    * @param folder the folder to create or overwrite. A shrunk run is stored within the original
    *     run's folder
-   * @param command the command that reproduces the run
+   * @param command the command that reproduces the run; empty if none is known
    * @param plan the run's decisions
    * @param takenAway sentences that describe the result of shrinking, if the run was shrunk;
    *     otherwise empty

@@ -81,8 +81,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * The seeds and conditions of a {@link Simulated} test, with assertions about a program. A failed
- * assertion gives the seed, the reason, and the command that reproduces it. If {@code
- * maelstrom-bench} is on the class path, it also writes an HTML report.
+ * assertion gives the seed and the reason, and in a {@code Simulated} method also the command that
+ * reproduces it. If {@code maelstrom-bench} is on the class path, it also writes an HTML report.
  *
  * <p>A node's {@code main} runs as in the {@code test} command: nodes share no static fields with
  * each other or with the test, and an endless loop is stopped. A {@link NodeProgram}, or a {@code
@@ -472,8 +472,7 @@ public final class Seeds {
     CheckedRun run = failure.run().orElseThrow();
     String seed = "" + run.options().seed();
     String command =
-        test.map(name -> command(name) + " -D" + SEED_PROPERTY + "=" + seed)
-            .orElse("use the same " + (plan.isPresent() ? "plan" : "conditions and seed " + seed));
+        test.map(name -> command(name) + " -D" + SEED_PROPERTY + "=" + seed).orElse("");
     String name = test.map(each -> each.replace('#', '.')).orElse(options.workload());
     Path folder = Path.of("target", "simulated", name, seed);
     List<String> lines = new ArrayList<>();
@@ -495,7 +494,9 @@ public final class Seeds {
                   small -> page(kept, inner, command, small.run(), small.plan(), small.takenAway()))
               .orElse(original));
     });
-    lines.add("  reproduce     " + command);
+    if (test.isPresent()) {
+      lines.add("  reproduce     " + command);
+    }
 
     fail(String.join("\n", lines));
   }

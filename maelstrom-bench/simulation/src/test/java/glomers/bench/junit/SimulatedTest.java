@@ -105,7 +105,19 @@ final class SimulatedTest {
     Seeds run = Seeds.of(Path.of("src/test/resources/glomers/bench/junit/counting.json"));
     run.show("duplicate-id", Steps::main);
     assertThatThrownBy(() -> run.areValid(Steps::main))
-        .hasMessageContaining("reproduce     use the same plan");
+        .hasMessageContaining("duplicate-id")
+        .hasMessageNotContaining("reproduce");
+  }
+
+  @Tag("seeded")
+  @Test
+  void a_failure_outside_a_simulated_method_names_its_seed_but_no_command() {
+    Seeds seeds =
+        Seeds.of(TestOptions.defaults("unique-ids", 1), 1)
+            .with("--nemesis kill --nemesis-interval 1");
+    assertThatThrownBy(() -> seeds.areValid(Counting::main))
+        .hasMessageContaining("unique-ids, seed 1")
+        .hasMessageNotContaining("reproduce");
   }
 
   /** A node whose identifiers are unique only if all nodes share the static counter. */
