@@ -79,7 +79,7 @@ function showRepetition({ results }) {
       ? "With the same program, this command reproduces the run exactly."
       : "This command repeats the same requests and faults. Timing varies slightly, because the nodes are real processes.";
   if (!command) {
-    byId("repeat").append(element("p", {}, "Maelstrom's log has no command line."));
+    byId("repeat").append(element("p", {}, isMaelstroms ? "Maelstrom's log has no command line." : "Run the same test again."));
     return;
   }
   const text = element("code", {}, command);
@@ -89,7 +89,7 @@ function showRepetition({ results }) {
   });
   byId("repeat").append(
     element("div", { class: "command" }, element("pre", { tabindex: "0" }, text), copy),
-    element("p", { class: "quiet" }, seed === undefined ? remark : `Seed ${seed}. ${remark}`),
+    element("p", { class: "quiet" }, seed === undefined || results.shrunkFrom ? remark : `Seed ${seed}. ${remark}`),
   );
   if (simulated && results.shrunkFrom && command.includes(" test --bin ")) {
     byId("repeat").append(element("p", {}, "To step through the run in the playground, replace “test” with “play”."));

@@ -38,9 +38,26 @@ public final class RunFiles implements RunArchive {
         takenAway.isEmpty()
             ? title(options)
             : format(
-                "%s, %s, seed %d (shrunk)",
-                options.workload(), RunReport.nodes(options.nodes()), options.seed());
+                "%s, %s, shrunk%s",
+                options.workload(),
+                RunReport.nodes(options.nodes()),
+                fromSeed(folder.resolve("..").normalize()));
     return keep(folder, title, command, run, plan, takenAway);
+  }
+
+  /**
+   * Names the seed of the original run, if it has one. The seed of a shrunk run may differ, because
+   * shrinking also tries short runs with other seeds.
+   */
+  private static String fromSeed(Path original) {
+    try {
+      return StoredRun.results(original)
+          .optional("seed")
+          .map(seed -> " from seed " + seed.asLong())
+          .orElse("");
+    } catch (IOException e) {
+      return ""; // the shrunk run is still worth saving
+    }
   }
 
   /** Saves a run under the given title, and returns the path of its report. */
