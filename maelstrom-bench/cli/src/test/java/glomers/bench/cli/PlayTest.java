@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.page.Browser;
+import glomers.broadcast.BroadcastProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -91,6 +92,14 @@ final class PlayTest {
         .contains("from 1 to 5");
     assertThat(BenchCli.run("play -w broadcast --bin " + FLOOD + " -- --step none").err())
         .contains("There is no step none");
+  }
+
+  @Tag("integration")
+  @Test
+  void a_misspelled_step_is_answered_with_the_programs_steps() throws IOException {
+    Path bin = ProgramFolder.naming(BroadcastProgram.class, directory);
+    assertThat(BenchCli.run("play -w broadcast --bin " + bin + " -- --step flod").err())
+        .contains("There is no step flod. Choose one of: list, flood, retry, gossip, star, hub.");
   }
 
   @Test

@@ -114,11 +114,22 @@ public final class PlayApp {
             .filter(one -> plan.stream().allMatch(run -> run.options().workload().equals(one)))
             .filter(one -> step.isEmpty() || game(one, "").program.steps().contains(step))
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("There is no step " + step));
+            .orElseThrow(
+                () -> new IllegalArgumentException("There is no step " + step + knownSteps()));
     // Without a step argument, a program runs its last step.
     String planned = plan.isPresent() && step.isEmpty() ? lastStep(name) : step;
     Optional<String> recording = plan.map(one -> Recording.encode(one, ""));
     this.first = new Request(name, planned, 0, false, List.of(), "", "", 0, recording);
+  }
+
+  /** Lists the steps of all programs for an error message; empty if they have none. */
+  private String knownSteps() {
+    List<String> steps =
+        programs.keySet().stream()
+            .flatMap(name -> game(name, "").program.steps().stream())
+            .distinct()
+            .toList();
+    return steps.isEmpty() ? "" : ". Choose one of: " + String.join(", ", steps);
   }
 
   private Game game(String program, String step) {
