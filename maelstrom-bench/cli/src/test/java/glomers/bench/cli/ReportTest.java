@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.json.Json;
 import glomers.bench.page.Overview;
 import glomers.bench.store.StoredRun;
+import glomers.bench.verdict.Metric;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverGossips;
+import glomers.counter.CounterProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +65,68 @@ final class ReportTest {
     assertThat(valid.status()).as(valid.toString()).isZero();
     assertThat(valid.out()).containsPattern("  report        .*/store/broadcast/.*/index\\.html");
     assertThat(Files.readString(stored("valid").resolve("index.html"))).contains("Valid: all ");
+  }
+
+  @Test
+  void a_pass_names_the_same_faults_and_properties_as_its_report() throws IOException {
+    Overview overview = Overview.of(StoredRun.read(stored("valid")));
+    assertThat(overview.test()).endsWith("; faults: " + row("faults", valid));
+    assertThat(row("faults", valid)).matches("\\d+ partitions?, --loss 0.1, --duplicate 0.1");
+    assertThat(overview.checked()).isEqualTo("Checked: " + row("checked", valid) + ".");
+
+    BenchCli unsaved = test(directory, BroadcastProgram.class, " --no-store");
+    assertThat(row("faults", unsaved)).isEqualTo(row("faults", valid));
+    assertThat(row("checked", unsaved)).isEqualTo(row("checked", valid));
+  }
+
+  @Test
+  void a_pass_has_aligned_rows_and_leaves_definitions_to_its_report() {
+    assertThat(valid.out().lines().dropWhile(line -> !line.startsWith("VALID")).skip(1))
+        .isNotEmpty()
+        .allMatch(line -> line.matches("  [a-z][a-z ]{11}  \\S.*"));
+    assertThat(valid.out())
+        .containsOnlyOnce("stable latency")
+        .containsOnlyOnce("/store/broadcast/")
+        .doesNotContain(Metric.STABLE_MEDIAN.meaning());
+  }
+
+  /** Returns the text of the only row that has the given label. */
+  private static String row(String label, BenchCli bench) {
+    List<String> rows = bench.out().lines().filter(it -> it.startsWith("  " + label)).toList();
+    assertThat(rows).as(bench.toString()).hasSize(1);
+    return rows.getFirst().strip().substring(label.length()).strip();
+  }
+
+  @Test
+  void a_test_with_limits_states_each_once_below_one_verdict() throws IOException {
+    BenchCli bench =
+        test(directory, BroadcastProgram.class, " --messages-per-operation 1000 --max-millis 0.5");
+    assertThat(bench.status()).isEqualTo(1);
+    assertThat(bench.out())
+        .containsOnlyOnce("VALID")
+        .contains("is correct, but exceeds its limits")
+        .containsOnlyOnce("messages per operation below 1,000: kept")
+        .containsOnlyOnce("stable latency, maximum below 0.5 ms: MISSED");
+
+    BenchCli limits = BenchCli.run("limits " + latest() + " --max-millis 0.5");
+    assertThat(limits.status()).isEqualTo(1);
+    assertThat(limits.out()).endsWith("MISSED\nThe run is correct, but exceeds its limits.\n");
+  }
+
+  @Test
+  void the_report_of_a_shrunk_run_names_the_seed_that_the_user_ran() throws IOException {
+    BenchCli.run(
+        "test -w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition --simulate --seed 1",
+        "--store",
+        directory.resolve("store").toString(),
+        "--bin",
+        ProgramFolder.naming(CounterProgram.class, directory.resolve("bin")).toString(),
+        "--",
+        "--step",
+        "sum");
+    StoredRun shrunk = StoredRun.read(latest().resolve("shrunk"));
+    assertThat(shrunk.results().path("seed").asLong()).isNotEqualTo(1);
+    assertThat(Overview.of(shrunk).test()).isEqualTo("g-counter, 2 nodes, shrunk from seed 1");
   }
 
   @Test

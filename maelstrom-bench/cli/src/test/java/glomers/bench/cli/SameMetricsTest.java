@@ -11,6 +11,7 @@ import glomers.bench.verdict.RunMetrics;
 import glomers.broadcast.BroadcastProgram;
 import glomers.kafka.KafkaProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,9 @@ final class SameMetricsTest {
           Metric.MAXIMUM,
           "  latency +median .*maximum (\\S+ ms)",
           Metric.STABLE_MEDIAN,
-          "stable latency +median (\\S+ ms)",
+          "stable latency: median (\\S+ ms)",
           Metric.STABLE_MAXIMUM,
-          "stable latency .*maximum (\\S+ ms)",
+          "stable latency: .*maximum (\\S+ ms)",
           Metric.OK,
           "availability +(\\S+ %)");
 
@@ -171,7 +172,7 @@ final class SameMetricsTest {
     test(
         BroadcastProgram.class,
         "-w broadcast --nemesis partition --nemesis-interval 1 -- --step flood");
-    assertThat(text("h1")).contains("<img> --step flood", "faults: partition");
+    assertThat(text("h1")).contains("<img> --step flood").containsPattern("faults: \\d partitions");
     assertThat(text("#checked")).isEmpty();
     assertThat(text("#anomalies nav")).isEmpty();
     assertThat(
@@ -188,6 +189,35 @@ final class SameMetricsTest {
                 .evaluate("document.querySelector('.runs').getBoundingClientRect().right")
                 .asDouble())
         .isLessThan(1366);
+  }
+
+  @Test
+  void the_list_shows_its_last_column_on_a_small_laptop() throws IOException {
+    Path run =
+        Files.createDirectories(directory.resolve("store/txn-rw-register/20261121T010000.000"));
+    Files.writeString(
+        run.resolve("results.json"),
+        """
+        {"valid":"unknown","command":"test --bin txn-rw-register/target/txn-rw-register.jar -- --step deltas",
+         "net":{"servers":{"msgs-per-op":1234.5}},"availability":{"ok-fraction":1},
+         "performance":{"latency-millis":{"0.5":1250,"1":4999}},
+         "workload":{"stable-latencies":{"0.5":12345,"1":23456}},
+         "options":{"nodes":["n0"],"nemesis":["partition"],"latency":100,"service-delay":5}}
+        """);
+    // A scroll bar takes some of the window's 1,280 pixels.
+    browser.emulate(1265, 720, false, false);
+    try {
+      openList();
+      assertThat(text("thead")).contains("Availability");
+      assertThat(
+              browser
+                  .evaluate(
+                      "(list => list.scrollWidth - list.clientWidth)(document.querySelector('.wide'))")
+                  .asInt())
+          .isZero();
+    } finally {
+      browser.emulate(1366, 768, false, false);
+    }
   }
 
   @ParameterizedTest

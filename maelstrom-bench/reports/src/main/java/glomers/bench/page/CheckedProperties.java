@@ -9,12 +9,13 @@ import glomers.bench.verdict.CheckedModels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Names the properties that held in a valid run. It leaves out those that the run could not test.
  */
-final class CheckedProperties {
+public final class CheckedProperties {
   private static final String NO_MODEL_TESTED =
       "No consistency model was tested, because no transaction read another's write.";
 
@@ -22,6 +23,17 @@ final class CheckedProperties {
 
   static String sentence(StoredRun run) {
     List<String> ofWorkload = ofWorkload(run);
+    String checked = phrase(ofWorkload, run).map(held -> "Checked: " + held + ".").orElse("");
+    return ofWorkload.isEmpty() ? (checked + " " + NO_MODEL_TESTED).strip() : checked;
+  }
+
+  /** Lists the properties other than consistency models, for a view that shows those separately. */
+  public static Optional<String> withoutModels(StoredRun run) {
+    return phrase(run.workload().isTransactional() ? List.of() : ofWorkload(run), run);
+  }
+
+  /** Lists the given properties, and those that do not depend on the workload. */
+  private static Optional<String> phrase(List<String> ofWorkload, StoredRun run) {
     List<String> held = new ArrayList<>(ofWorkload);
     JsonNode results = run.results();
     if (results.at("/workload/convergence").asString("").equals("converged")) {
@@ -44,8 +56,7 @@ final class CheckedProperties {
     if (last > 0) {
       held.set(last, "and " + held.get(last));
     }
-    String checked = held.isEmpty() ? "" : "Checked: " + String.join(", ", held) + ".";
-    return ofWorkload.isEmpty() ? (checked + " " + NO_MODEL_TESTED).strip() : checked;
+    return held.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", held));
   }
 
   /** Returns the workload's properties; none only for transactions that tested no model. */

@@ -53,7 +53,7 @@ public record Overview(
         run.folder().limits().rows(StoredRun.metrics(run.results())).stream()
             .map(row -> withCounts(row, outcomes))
             .toList();
-    RunSetup setup = RunSetup.of(run.folder().path(), run.results());
+    RunSetup setup = RunSetup.of(run);
     String title = run.results().path("title").asString();
     // A shrunk run keeps the options of its original, but not all of their faults.
     String conditions =

@@ -41,7 +41,7 @@ public final class MetricLines {
                     Metric.MEDIAN.text(OptionalDouble.of(latency.p99())),
                     Metric.MAXIMUM.text(metrics))));
     if (metrics.medianMillis().isPresent()) {
-      lines.addAll(
+      lines.add(
           stableLatency(Metric.STABLE_MEDIAN.text(metrics), Metric.STABLE_MAXIMUM.text(metrics)));
     }
     lines.add(
@@ -51,11 +51,8 @@ public final class MetricLines {
     return lines;
   }
 
-  /** Names and explains the stable latency, given its formatted median and maximum. */
-  public static List<String> stableLatency(String median, String maximum) {
-    String label = "  stable latency  ";
-    return List.of(
-        format("%smedian %s, maximum %s", label, median, maximum),
-        " ".repeat(label.length()) + Metric.STABLE_MEDIAN.meaning());
+  /** Returns the line of the stable latency, given its formatted median and maximum. */
+  public static String stableLatency(String median, String maximum) {
+    return format("  propagation   stable latency: median %s, maximum %s", median, maximum);
   }
 }

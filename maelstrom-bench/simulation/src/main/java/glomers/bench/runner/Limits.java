@@ -79,7 +79,7 @@ public record Limits(
         rows.add(
             new Metric.Row(
                 metric.title(),
-                value.isPresent() ? metric.text(value) : "none",
+                value.isPresent() ? metric.text(value) : Metric.Row.NOT_MEASURED,
                 limit.isPresent() ? "below " + grouped(limit.getAsDouble()) + metric.unit() : "",
                 limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
                 metric.meaning()));

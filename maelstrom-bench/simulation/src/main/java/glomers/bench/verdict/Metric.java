@@ -63,12 +63,14 @@ public enum Metric {
   /**
    * One metric of one run.
    *
-   * @param value the value with its unit; {@code none} if it was not measured
+   * @param value the value with its unit; {@link #NOT_MEASURED} if it was not measured
    * @param limit the limit; empty if none was set
    * @param isKept whether the value is within the limit; true if there is no limit
    * @param meaning how the metric is measured
    */
   public record Row(String name, String value, String limit, boolean isKept, String meaning) {
+
+    public static final String NOT_MEASURED = "none";
 
     /** Formats the metric with its limit. */
     public String words() {
@@ -78,7 +80,17 @@ public enum Metric {
 
     @Override
     public String toString() {
-      return format("%-24s %10s  %-15s %s", name, value, limit, isKept ? "kept" : "MISSED");
+      return format("%-24s %10s  %-15s %s", name, value, limit, outcome());
+    }
+
+    /** Formats the limit and whether it was kept, for a view that already shows the value. */
+    public String limitWords() {
+      String remark = value.equals(NOT_MEASURED) ? " (not measured)" : "";
+      return format("%s %s: %s%s", name.toLowerCase(Locale.ROOT), limit, outcome(), remark);
+    }
+
+    private String outcome() {
+      return isKept ? "kept" : "MISSED";
     }
   }
 

@@ -520,7 +520,7 @@ public final class PlantedBugsTest {
                             }
                           }
                         }))
-            .says("stable latency  median 676 ms, maximum 1,114"),
+            .says("stable latency: median 676 ms, maximum 1,114"),
         bug(
                 "flooding a complete graph",
                 "broadcast --node-count 12 --latency 100 --time-limit 3",

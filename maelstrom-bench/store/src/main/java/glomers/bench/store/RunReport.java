@@ -70,6 +70,16 @@ public record RunReport(
         toJson(folder.write(result), TraceSelector.ofAnomalies(run.verdict(), result));
     folder.writeText(RunFolder.RESULTS, Json.pretty(results) + "\n");
     UnfinishedRun.delete(folder);
+    return stored(folder, results);
+  }
+
+  /** Returns the run as it would be stored in a folder, but without traces. Writes nothing. */
+  public StoredRun preview(RunFolder folder) {
+    return stored(folder, toJson("", List.of()));
+  }
+
+  private StoredRun stored(RunFolder folder, ObjectNode results) {
+    RunRecord result = run.record();
     return new StoredRun(
         folder,
         results,

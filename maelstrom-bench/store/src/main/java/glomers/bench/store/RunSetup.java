@@ -1,9 +1,14 @@
 package glomers.bench.store;
 
+import static glomers.bench.text.PlainText.label;
+
 import glomers.bench.exchange.JepsenLog;
 import glomers.bench.flag.Flags;
 import glomers.bench.flag.ShellWords;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.NodeFaults;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +36,8 @@ public record RunSetup(
   /** An absolute path is shortened to this many names. */
   private static final int MAX_PATH_NAMES = 3;
 
+  private static final String NONE_OCCURRED = " (none occurred)";
+
   private static final List<String> LINK_FAULTS =
       List.of("loss", "duplicate", "reorder", "retry", "late-retries", "service-delay");
 
@@ -49,6 +56,35 @@ public record RunSetup(
         faults(words, results),
         latency(words, results),
         harness(words, results));
+  }
+
+  /** Describes a complete run, and counts the faults of its nemesis. */
+  public static RunSetup of(StoredRun run) throws IOException {
+    RunSetup setup = of(run.folder().path(), run.results());
+    List<String> faults = new ArrayList<>(setup.faults);
+    // The stored events do not tell the two kinds of partition apart.
+    boolean hasOneWay = faults.contains(label(NemesisKind.ONE_WAY));
+    for (NemesisKind kind : NemesisKind.values()) {
+      if (!hasOneWay || kind.scheduled() != NemesisKind.PARTITION) {
+        faults.replaceAll(fault -> fault.equals(label(kind)) ? counted(kind, run) : fault);
+      }
+    }
+    return new RunSetup(setup.program, faults, setup.latency, setup.harness);
+  }
+
+  /** Counts the faults of one kind that affected a node or a link. */
+  private static String counted(NemesisKind kind, StoredRun run) {
+    boolean hasLinks = run.results().at("/options/nodes").size() > 1;
+    long count =
+        run.faults().stream()
+            .filter(event -> event.kind() == kind && event.isStart())
+            .filter(event -> event.isPartition() ? hasLinks : !event.nodes().isEmpty())
+            .count();
+    if (count == 0) {
+      return label(kind) + (run.isMaelstroms() ? "" : NONE_OCCURRED);
+    }
+    return PlainText.count(
+        count, kind == NemesisKind.PARTITION ? label(kind) : NodeFaults.of(kind).noun());
   }
 
   /** Returns an option's last value, which overrides the earlier ones. */
@@ -92,7 +128,7 @@ public record RunSetup(
       option(words, "--nemesis").ifPresent(faults::add);
       return faults;
     }
-    String remark = results.path("fault-count").asInt(-1) == 0 ? " (none occurred)" : "";
+    String remark = results.path("fault-count").asInt(-1) == 0 ? NONE_OCCURRED : "";
     options.path("nemesis").forEach(kind -> faults.add(kind.asString("") + remark));
     for (String name : LINK_FAULTS) {
       double value = options.path(name).asDouble(0);

@@ -1,11 +1,17 @@
 package glomers.bench.store;
 
+import static glomers.bench.options.TestOptions.NemesisKind.KILL;
+import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
+import static glomers.bench.options.TestOptions.NemesisKind.PAUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.recording.Origins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +54,35 @@ final class RunSetupTest {
         Json.parse("{\"options\":{\"nemesis\":[\"kill\"],\"loss\":0.1,\"retry\":0,\"latency\":5}}");
     assertThat(RunSetup.of(folder, results).faults()).containsExactly("kill", "--loss 0.1");
     assertThat(RunSetup.of(folder, results).latency()).hasValue("network latency 5 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "n0,n1 | partition,kill,pause | 2 partitions, 1 kill, pause (none occurred)",
+        "n0,n1 | partition,one-way,kill | partition, one-way, 1 kill",
+        "n0 | partition,kill | partition (none occurred), 1 kill"
+      })
+  void a_complete_run_counts_the_faults_that_had_an_effect(
+      String nodes, String nemeses, String description) throws IOException {
+    var results = Json.object().put("command", "test --bin a");
+    results
+        .putObject("options")
+        .set("nodes", Json.value(List.of(nodes.split(","))))
+        .set("nemesis", Json.value(List.of(nemeses.split(","))));
+    List<FaultEvent> events =
+        List.of(
+            FaultEvent.partition(1, PARTITION, "", "n0 | n1"),
+            FaultEvent.healing(2, PARTITION),
+            FaultEvent.partition(3, PARTITION, "", "n0 | n1"),
+            FaultEvent.described(4, KILL, true, List.of("n0"), "kill n0"),
+            FaultEvent.described(5, PAUSE, true, List.of(), "no node"),
+            FaultEvent.described(6, KILL, false, List.of("n0"), "restart n0"));
+    var run =
+        new StoredRun(
+            new RunFolder(folder), results, List.of(), events, List.of(), List.of(), Origins.NONE);
+    assertThat(RunSetup.of(run).describeFaults()).isEqualTo(description);
   }
 
   @Test

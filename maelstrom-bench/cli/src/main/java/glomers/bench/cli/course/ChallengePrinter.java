@@ -192,12 +192,12 @@ final class ChallengePrinter {
                 limits.messagesPerOperation(),
                 Metric.MESSAGES.number(ours.get(0))));
     if (limits.medianMillis().isPresent()) {
-      lines.addAll(
+      lines.add(
           MetricLines.stableLatency(
               latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
               latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
     } else if (metrics.medianMillis().isPresent()) {
-      lines.addAll(
+      lines.add(
           MetricLines.stableLatency(
               Metric.STABLE_MEDIAN.text(metrics),
               Metric.STABLE_MAXIMUM.text(metrics) + " (no limit)"));

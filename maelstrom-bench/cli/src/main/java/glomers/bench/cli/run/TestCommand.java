@@ -14,13 +14,12 @@ import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.LogPrinter;
+import glomers.bench.cli.output.PassOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.RunWatch;
 import glomers.bench.cli.output.SweepOutput;
-import glomers.bench.course.Course;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
-import glomers.bench.node.log.LoggedExceptions;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
@@ -33,7 +32,6 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Ruling;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.CheckedRun;
@@ -44,7 +42,6 @@ import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
-import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.WorkloadKind;
@@ -185,7 +182,7 @@ public final class TestCommand extends Subcommand {
     boolean isSimulated = test.isSimulated();
     test.program().diagnostic().ifPresent(this::print);
     String title = RunFiles.title(options);
-    print((isSimulated ? "Simulating " : "Testing ") + flags.bin + ": " + title);
+    print((isSimulated ? "Simulating " : "Testing ") + flags.bin + " with seed " + options.seed());
     Optional<RunFolder> folder = flags.store().map(_ -> createFolder(options));
     var watch = new RunWatch(new LogPrinter(terminal, flags, ""), isSimulated, folder);
     if (!isSimulated && folder.isPresent()) {
@@ -219,8 +216,8 @@ public final class TestCommand extends Subcommand {
             .orElseGet(watch::lastRun);
     RunVerdict verdict = run.verdict();
     Optional<Plan> plan = failure.flatMap(_ -> run.record().plan());
-    String historyHash =
-        write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
+    var report = new RunReport(title, command, isSimulated, run, plan, List.of());
+    String historyHash = write(folder, report);
     Optional<Path> path = folder.map(RunFolder::path);
     if (verdict.hasSymptom() && failure.isPresent()) {
       List<String> files = new ArrayList<>();
@@ -240,11 +237,14 @@ public final class TestCommand extends Subcommand {
       return result.validity();
     }
 
-    Validity validity = summarize(title, run, result.validity());
-    path.ifPresent(where -> print("  files         " + where));
+    Validity validity =
+        new PassOutput(terminal, limiting.limits())
+            .print(report, result.validity(), path.orElse(flags.store));
     path.map(where -> where.resolve(PageWriter.NAME))
         .filter(Files::exists)
-        .ifPresent(page -> print("  report        " + page));
+        .map(page -> "  report        " + page)
+        .or(() -> path.map(where -> "  files         " + where))
+        .ifPresent(this::print);
     if (isSimulated) {
       print("  reproduce     " + command);
       print("  history hash  " + historyHash);
@@ -252,36 +252,6 @@ public final class TestCommand extends Subcommand {
     if (failure.isEmpty()) {
       recommendSearch(options, program);
     }
-    return validity;
-  }
-
-  /**
-   * Prints the verdict and the metrics of a run without a trace, and returns its verdict under the
-   * limits.
-   */
-  private Validity summarize(String title, CheckedRun run, Validity ofCheckers) {
-    RunVerdict verdict = run.verdict().withoutWarning(LoggedExceptions.WARNING);
-    RunMetrics metrics = verdict.metrics();
-    Limits limits = limiting.limits();
-    Validity validity = Ruling.validityUnderLimits(ofCheckers, metrics, limits);
-    List<String> lines =
-        new ArrayList<>(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
-    if (validity != ofCheckers) {
-      lines.set(
-          0,
-          validity.word(terminal.hasColor())
-              + "  "
-              + title
-              + " is correct, but exceeds its limits");
-    }
-    print(lines);
-    run.record().logs().exceptions().ifPresent(exceptions -> print(exceptions.line("this run")));
-    print(
-        limits.equals(Limits.NONE)
-            ? Course.compareWithLimits(run.options(), metrics)
-            : limits.compare(metrics).stream()
-                .map(row -> "  limit         " + row.words())
-                .toList());
     return validity;
   }
 
@@ -304,7 +274,9 @@ public final class TestCommand extends Subcommand {
   /** Writes the run's files, if it has a folder, and returns its history's hash. */
   private String write(Optional<RunFolder> folder, RunReport report) throws IOException {
     if (folder.isPresent()) {
-      terminal.progress("  writing the run's files");
+      if (terminal.isInteractive()) {
+        terminal.progress("  writing the run's files");
+      }
       try {
         if (!limiting.limits().equals(Limits.NONE)) {
           folder.get().writeLimits(limiting.limits());

@@ -53,6 +53,8 @@ public final class LimitsCommand extends Subcommand {
       limits.compare(metrics).forEach(line -> print(line.toString()));
       if (!metrics.isValid()) {
         print("The run is not valid.");
+      } else if (!limits.areKept(metrics)) {
+        print("The run is correct, but exceeds its limits.");
       }
       review(folder, limits).ifPresent(this::print);
       return Ruling.validityUnderLimits(
