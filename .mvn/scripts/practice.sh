@@ -10,6 +10,7 @@ exists() {
 }
 
 mkdir -p practice
+echo "The starters are in ./practice. These commands check them:"
 previous=
 for pair; do
   challenge=${pair%%:*}
@@ -21,12 +22,12 @@ for pair; do
   for starter in "$module"/starter/*.java; do
     copy=practice/${starter##*/}
     if exists "$copy"; then
-      action=Kept
+      remark='  # your file was kept'
     else
-      action=Created
+      remark=
       cp "$starter" "$copy"
     fi
-    printf '%-7s %-29s Check it with: make %s FILE=%s\n' "$action" "$copy" "$challenge" "$copy"
+    printf '  make %-2s FILE=%s%s\n' "$challenge" "$copy" "$remark"
   done
 done
 

@@ -126,7 +126,13 @@ final class PracticeTest {
     Path practice = Files.createDirectory(folder.resolve("practice"));
     Files.writeString(practice.resolve("MyLog.java"), "mine");
 
-    assertThat(make(folder, "practice")).contains("Kept    practice/MyLog.java");
+    String output = make(folder, "practice");
+
+    assertThat(output)
+        .contains("make 5a FILE=practice/MyLog.java  # your file was kept\n")
+        .contains("make 1  FILE=practice/MyEcho.java\n");
+    assertThat(output.lines().filter(line -> !line.startsWith("make")))
+        .allSatisfy(line -> assertThat(line).hasSizeLessThan(80));
 
     assertThat(practice.resolve("MyLog.java")).hasContent("mine");
     assertThat(practice.toFile().list((_, name) -> name.endsWith(".java"))).hasSize(6);
