@@ -3,7 +3,7 @@
 #
 #   $(call built,MODULE)            builds the module's jar, and the test bench
 #   $(call maelstrom-test,FLAGS)    runs `maelstrom test FLAGS`, on our test bench if Maelstrom is not installed
-#   $(call check-limits,LIMITS)     fails if that run exceeded the course's limits
+#   course-limits                   fail the scenario if its run exceeds them
 #   solution-options                are passed to our nodes, after `--`
 #
 # `make` without arguments lists the other targets, and variables such as STEP. The bench reads these scenarios from
@@ -11,7 +11,7 @@
 
 include .mvn/make/common.mk     # finds the JDK, and quotes shell words
 include .mvn/make/build.mk      # build, test, install and the other Maven builds
-include .mvn/make/scenarios.mk  # maelstrom-test and check-limits; all and simulate
+include .mvn/make/scenarios.mk  # maelstrom-test; all and simulate
 include .mvn/make/practice.mk   # runs your own node instead of ours
 include .mvn/make/tools.mk      # swarm, play, serve, perf and the download of Maelstrom
 include .mvn/make/help.mk
@@ -52,17 +52,17 @@ ftb: $(call built,broadcast)
 
 3d: eb-one  # efficient, part 1: direct pushes, without rounds, lower the latency
 eb-one: solution-options = --round-millis 0
+eb-one: course-limits = --messages-per-operation 30 --median-millis 400 --max-millis 600
 eb-one: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
 		--bin broadcast/target/broadcast.jar)
-	$(call check-limits,--messages-per-operation 30 --median-millis 400 --max-millis 600)
 
 3e: eb-two  # efficient, part 2: long rounds save messages
 eb-two: solution-options = --round-millis 500
+eb-two: course-limits = --messages-per-operation 20 --median-millis 1000 --max-millis 2000
 eb-two: $(call built,broadcast)
 	$(call maelstrom-test,-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 \
 		--bin broadcast/target/broadcast.jar)
-	$(call check-limits,--messages-per-operation 20 --median-millis 1000 --max-millis 2000)
 
 # ---- Challenge 4: grow-only counter
 g-counter: 4

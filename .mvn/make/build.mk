@@ -1,12 +1,21 @@
 # The targets that run Maven, and the installation of the bench.
 
-.PHONY: build install uninstall test format format-check javadoc sbom bundle artifacts site clean need-jdk
+.PHONY: build install uninstall test format format-check javadoc sbom bundle artifacts site clean need-jdk valid-variables
 
-need-jdk:
+# Rejects a wrong value on the command line before anything is built. A scenario checks STEP and MAELSTROM itself, and the bench
+# checks FILE and ARGS.
+is-given = $(filter command,$(origin $(1)))
+assignment-of = $(if $(call is-given,$(1)),$(call quoted,$(1)=$(strip $($(1)))))
+reject-step = @echo "Each module has its own steps. Name a scenario: make 3c STEP=flood" >&2; exit 2
+valid-variables:
+	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
+	$(if $(STEP),$(if $(filter all simulate,$(MAKECMDGOALS)),$(reject-step)))
+
+need-jdk: valid-variables
 	@sh .mvn/scripts/need-jdk.sh
 
 # Runs Maven, and prints only its progress, its errors and the compiler's warnings.
-build-with = @$(MVN) $(1) | sh .mvn/scripts/maven-progress.sh
+build-with = @$(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
 
 # A scenario depends on these files, which record when the bench and a module were last built.
 built = target/built-bench target/built-$(1)

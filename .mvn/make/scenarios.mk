@@ -9,7 +9,8 @@ INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maels
 argument-words = $(subst =, ,$(subst $(comma), ,$(ARGS)))
 needs-bench = $(filter --simulate kill pause,$(argument-words))$(if $(filter $@,$(SCENARIOS)),$(call has-disk,$@),$(DISK))
 HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
-HARNESS_NAME = $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
+on-bench = $(findstring $(notdir $(BENCH)),$(HARNESS))
+HARNESS_NAME = $(if $(on-bench),the test bench,Maelstrom at $(HARNESS))
 
 # Stops if the test tool is missing, or a program that the tool needs for the given flags.
 need-harness = @sh .mvn/scripts/need-programs.sh $(call quoted,$(HARNESS)) $(1)
@@ -25,34 +26,67 @@ DISK :=
 STORING := broadcast g-counter kafka-log txn-rw-register
 has-disk = $(and $(DISK),$(filter $(STORING),$(call module-of,$(1))))
 kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
-	$(if $(findstring $(notdir $(BENCH)),$(HARNESS)),--max-down all)
+	$(if $(on-bench),--max-down all)
 with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $(call kills,$(1))
 data-option = --data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S)
 
 # STEP selects an earlier solution. The scenario's node options apply only to the final solution.
 STEP :=
 
+has-other-program = $(filter --bin --bin=%,$(ARGS))
+
+# Returns the step that a scenario runs, given its target. The command names even the default step, because reports and the list
+# of runs read the step from the command. It names none if ARGS chooses the program or its options.
+default-step = $(if $(has-other-program)$(filter --,$(ARGS)),,$(shell sh .mvn/scripts/steps.sh default $(call module-of,$(1))))
+step-option = $(if $(STEP),--step $(STEP),$(addprefix --step ,$(call default-step,$(1))))
+
 # These two functions take a scenario's target, and then its flags or its node options.
 test-flags = $(call with-time-limit,$(if $(call has-disk,$(1)),$(call with-kills,$(2)),$(2)))
-node-options = $(strip $(if $(STEP),--step $(STEP),$(2)) $(if $(call has-disk,$(1)),$(call data-option,$(1))))
+node-options = $(strip $(step-option) $(if $(STEP),,$(2)) $(if $(call has-disk,$(1)),$(call data-option,$(1))))
 
 # Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options. ARGS appends
 # options for the test tool, for example ARGS='--simulate --seed 7'.
-arguments = $(strip $(call test-flags,$(1),$(2)) --bin $(3) $(ARGS) \
-	$(if $(call node-options,$(1),$(4)),-- $(call node-options,$(1),$(4))))
+after-dashes = $(if $(1),-- $(1))
+arguments = $(strip $(call test-flags,$(1),$(2)) --bin $(3) $(ARGS) $(call after-dashes,$(call node-options,$(1),$(4))))
+
+# ---- The limits of a test
+
+# A scenario whose challenge has limits sets this variable.
+course-limits :=
+
+# The course's limits do not apply to a run in which nodes are killed. A variable such as eb-one.limits replaces them, which lets
+# CI ignore the latency on a busy machine.
+limit-flags = $(and $(course-limits),$(if $(call has-disk,$@),,$(or $($@.limits),$(course-limits))))
+
+# These three functions run the test tool with the given arguments, and show its command.
+test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)
+
+# The bench includes the limits in its verdict, and lists them below it. The command is therefore shown without them.
+define test-with-limits
+@printf '%s\n' $(call quoted,$(test-without-limits))
+@$(call test-without-limits,$(limit-flags) $(1))
+endef
+
+# Maelstrom has no limits, so the bench checks the saved run. If the tool saved none, store/latest is still an earlier run.
+define test-before-limits
+@readlink store/latest > target/latest || true
+$(test-without-limits)
+@test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
+	printf '\n%s\n' "Maelstrom checks only correctness. The course also sets these limits:"; \
+	$(BENCH) limits store/latest $(limit-flags); }
+endef
+
+run-test = $(if $(limit-flags),$(if $(on-bench),$(test-with-limits),$(test-before-limits)),$(test-without-limits))
 
 # ---- One scenario
 
-# Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
-describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(STEP)) \
-	'$(if $(call has-disk,$@),,$(call simpler-step-of,$@))'
-describe-program = $(if $(filter --bin --bin=%,$(ARGS)),echo the program that --bin names in ARGS,$(describe-step))
+# Stops if our solution has no step that STEP names.
+need-step = $(if $(STEP),$(if $(has-other-program),,@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP)))))
 
-# Runs the test tool with the given arguments. The file target/latest remembers the run before this one.
-define run-test
-@readlink store/latest > target/latest || true
-$(call word-of-shell,$(HARNESS)) test $(1)
-endef
+# Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
+describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(or $(STEP),$(call default-step,$@))) \
+	'$(if $(call has-disk,$@),,$(call simpler-step-of,$@))'
+describe-program = $(if $(has-other-program),echo the program that --bin names in ARGS,$(describe-step))
 
 # A scenario that tunes our solution sets this variable.
 solution-options :=
@@ -61,18 +95,11 @@ solution-options :=
 without-program = $(filter-out --bin %.jar,$(1))
 
 define maelstrom-test
+$(need-step)
 $(call need-harness,$(call without-program,$(1)))
 @echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | $(wrap-prose)
 $(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))
 endef
-
-# Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still
-# points to an earlier run.
-if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
-
-# The course's limits do not apply to a run in which nodes are killed. A variable such as eb-one.limits replaces them, which lets
-# CI ignore the latency on a busy machine.
-check-limits = $(if $(call has-disk,$@),,$(call if-it-left-a-run,$(BENCH) limits store/latest $(or $($@.limits),$(1))))
 
 # ---- All scenarios
 

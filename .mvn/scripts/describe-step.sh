@@ -2,7 +2,7 @@
 # Usage: describe-step.sh MODULE STEP SIMPLER
 #
 # Reads the table of steps in a module's lesson, and prints which step runs, where its source is, and which simpler step
-# also passes. An empty STEP means the default, which is the table's last row. SIMPLER may be empty too.
+# also passes. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
 
 awk -v module="$1" -v step="$2" -v simpler="$3" '
 /^\| step \|/ { in_table = 1 }
@@ -11,15 +11,12 @@ awk -v module="$1" -v step="$2" -v simpler="$3" '
 # A row starts with: | [`name`](source) |
 in_table && /^\| \[`/ {
   split($0, fields, /[`()]/)
-  last = fields[2]
-  source[last] = module "/" fields[4]
-  position[last] = ++count
+  name = fields[2]
+  source[name] = module "/" fields[4]
+  position[name] = ++count
 }
 
 END {
-  if (step == "") {
-    step = last
-  }
   if (step == "") {
     print "the source is in " module "/src/main/java"
   } else if (!(step in source)) {

@@ -26,7 +26,10 @@ if [ -n "$remove" ]; then
   exit 0
 fi
 
-mkdir -p "$home" "$prefix/bin" "$completions"
+mkdir -p "$home" "$prefix/bin" "$completions" 2> /dev/null || {
+  echo "Cannot create folders in $prefix. Set PREFIX to a writable directory." >&2
+  exit 1
+}
 # The ahead-of-time cache is valid only for a jar with the same modification time.
 cp -p "$2" "$home/maelstrom-bench.jar"
 [ ! -f "${2%.jar}.aot" ] || cp -p "${2%.jar}.aot" "$home/maelstrom-bench.aot"

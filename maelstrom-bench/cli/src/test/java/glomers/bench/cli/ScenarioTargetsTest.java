@@ -3,10 +3,15 @@ package glomers.bench.cli;
 import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.flag.ShellWords;
 import glomers.bench.play.Lessons;
 import glomers.bench.program.CommandLines;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
+import glomers.bench.terminal.CommandText;
+import glomers.broadcast.BroadcastProgram;
+import glomers.echo.EchoProgram;
+import glomers.kafka.KafkaProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +23,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what the Makefile builds and runs for a scenario. Stubs replace Maven and Maelstrom. */
+/**
+ * Tests what the Makefile builds and runs for a scenario. Stubs replace Maven, Maelstrom and the
+ * bench.
+ */
 @Tag("integration")
 final class ScenarioTargetsTest {
 
   private static final String SOLUTION = "broadcast/src/main/java/Node.java";
   private static final String MAELSTROM_RAN = "Maelstrom ran";
+
+  private static final String BENCH = "maelstrom-bench/target/maelstrom-bench.jar";
+  private static final String LIMITS_OF_3D =
+      "--messages-per-operation 30 --median-millis 400 --max-millis 600";
 
   private Repository clone;
 
@@ -42,7 +54,8 @@ final class ScenarioTargetsTest {
     }
     Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
     clone.write(SOLUTION, "");
-    for (String tool : "sh awk cat date echo find grep head mkdir readlink sed touch".split(" ")) {
+    for (String tool :
+        "sh awk cat date echo find grep head mkdir printf readlink sed touch".split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
     for (String program : List.of("git", "gnuplot", "dot")) {
@@ -55,13 +68,33 @@ final class ScenarioTargetsTest {
     clone.writeExecutable("bin/maelstrom", "#!/bin/sh\nexec java -jar maelstrom.jar\n");
   }
 
-  private String make(String arguments) throws IOException {
+  private String make(String arguments, String... more) throws IOException {
     var make = new ProcessBuilder(assumeInstalled("make").toString());
     make.command().addAll(CommandLines.split(arguments));
+    make.command().addAll(List.of(more));
     make.environment().clear();
     make.environment().put("PATH", clone.root().resolve("bin").toString());
     make.environment().put("JAVA_HOME", System.getProperty("java.home"));
     return TestPrograms.output(make.directory(clone.root().toFile()));
+  }
+
+  /** Puts a script that starts a real solution in the place of its module's jar. */
+  private void install(String module, Class<?> program) throws IOException {
+    clone.writeExecutable(
+        module + "/target/" + module + ".jar",
+        "#!/bin/sh\nexec "
+            + ShellWords.join(
+                List.of(
+                    CommandText.JAVA,
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    program.getName()))
+            + " \"$@\"\n");
+  }
+
+  /** Installs a bench that prints its arguments, and exits with the given status. */
+  private void installBench(int status) throws IOException {
+    clone.writeExecutable(BENCH, "#!/bin/sh\necho \"bench ran: $*\"\nexit " + status + "\n");
   }
 
   @ParameterizedTest
@@ -140,6 +173,131 @@ final class ScenarioTargetsTest {
   @Test
   void a_variable_replaces_the_limits_of_a_scenario() throws IOException {
     assertThat(make("--dry-run 3d eb-one.limits=--max-millis=9"))
-        .contains("limits store/latest --max-millis=9\n");
+        .contains("limits store/latest --max-millis=9;");
+    assertThat(make("--dry-run 3d eb-one.limits=--max-millis=9 ARGS=--simulate"))
+        .contains("test --max-millis=9 -w broadcast");
+  }
+
+  @Test
+  void the_bench_enforces_the_limits_within_its_test() throws IOException {
+    installBench(1);
+    assertThat(make("3d MAELSTROM=" + BENCH))
+        .contains("\n" + BENCH + " test -w broadcast", "Error 1")
+        .containsOnlyOnce("bench ran")
+        .containsOnlyOnce(LIMITS_OF_3D)
+        .contains("bench ran: test " + LIMITS_OF_3D + " -w broadcast");
+    assertThat(make("3d DISK=1")).contains("bench ran: test -w").doesNotContain(LIMITS_OF_3D);
+  }
+
+  @Test
+  void the_limits_are_checked_after_maelstrom_has_saved_a_run() throws IOException {
+    installBench(1);
+    assertThat(make("3d")).contains(MAELSTROM_RAN).doesNotContain("bench ran", "Error");
+
+    clone.link("bin/ln", assumeInstalled("ln"));
+    clone.writeExecutable("bin/java", "#!/bin/sh\nmkdir store && ln -s run store/latest\n");
+    assertThat(make("3d"))
+        .containsOnlyOnce(LIMITS_OF_3D)
+        .contains("bench ran: limits store/latest " + LIMITS_OF_3D, "Error 1")
+        .doesNotContain("readlink");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3b, broadcast.jar -- --step hub",
+    "3e, broadcast.jar -- --step hub --round-millis 500",
+    "3e STEP=gossip, broadcast.jar -- --step gossip",
+    "3b ARGS=--bin=mine STEP=own, --bin=mine -- --step own",
+    "3b ARGS=--bin=mine, --bin=mine",
+    "5c STEP=linger, kafka-log.jar -- --step linger",
+    "1, echo.jar"
+  })
+  void the_command_names_the_step_even_if_it_is_the_default(String arguments, String end)
+      throws IOException {
+    install("echo", EchoProgram.class);
+    install("broadcast", BroadcastProgram.class);
+    install("kafka-log", KafkaProgram.class);
+    assertThat(make(arguments)).contains(end + "\n" + MAELSTROM_RAN);
+  }
+
+  @Test
+  void the_default_step_does_not_override_the_node_options_in_args() throws IOException {
+    install("broadcast", BroadcastProgram.class);
+    assertThat(make("3b", "ARGS=-- --step flood")).contains("broadcast.jar -- --step flood\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "3c STEP=flod | list, flood, retry, gossip, star, hub",
+        "3c STEP=raft | broadcast has no step 'raft'",
+        "1 STEP=flood | echo has only one solution",
+        "3c MAELSTROM=bin/ | Cannot find the program bin/",
+        "3c MAELSTROM=./pom.xml | Cannot find the program ./pom.xml"
+      })
+  void a_wrong_step_or_test_tool_is_rejected_before_the_test(String arguments, String error)
+      throws IOException {
+    install("echo", EchoProgram.class);
+    install("broadcast", BroadcastProgram.class);
+    assertThat(make(arguments)).contains(error, "Error").doesNotContain(" test -w");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "3c DISK=0 | DISK must be 1 or unset, not '0'",
+        "3c TIME_LIMIT=5s | TIME_LIMIT must be a positive integer",
+        "3c TIME_LIMIT=0 | TIME_LIMIT must be a positive integer",
+        "3c TIME_LIMIT=1/2 FILE=Node.java | TIME_LIMIT must be a positive integer",
+        "simulate SEEDS=-1 | SEEDS must be a positive integer",
+        "swarm TIME=1m | TIME must be a positive integer",
+        "serve PORT=65536 | PORT must be an integer from 0 to 65535",
+        "test MODULE=brodcast | broadcast",
+        "all STEP=flood | Each module has its own steps"
+      })
+  void a_wrong_value_is_rejected_before_the_build(String arguments, String error)
+      throws IOException {
+    clone.write("broadcast/src/test/java/NodeTest.java", "");
+    assertThat(make(arguments)).contains(error, "Error 2").doesNotContain("Building", "BUILD");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DISK=true",
+    "DISK=",
+    "TIME_LIMIT=+5",
+    "TIME_LIMIT=",
+    "SEEDS=5 --seed 7",
+    "TIME=5*60",
+    "PORT=0"
+  })
+  void an_unusual_value_that_works_is_accepted(String variable) throws IOException {
+    assertThat(make("1", variable)).contains(MAELSTROM_RAN);
+  }
+
+  @Test
+  void a_failed_build_shows_each_error_once_and_no_escape_codes() throws IOException {
+    clone.writeExecutable(
+        "bin/mvn",
+        """
+        #!/bin/sh
+        cat << END
+        [INFO] Building Maelstrom core 1.0.0-SNAPSHOT [1/7]
+        [ERROR] COMPILATION ERROR :
+        [ERROR] Node.java:[1,1] cannot find symbol
+        [INFO] BUILD FAILURE
+        [ERROR] Node.java:[1,1] cannot find symbol
+        [ERROR] To see the full stack trace of the errors, re-run Maven with the -e switch.
+        END
+        case $MAVEN_OPTS in *-Djansi.noreset=true*) ;; *) printf '\\033[0m' >&2 ;; esac
+        """);
+    assertThat(make("3b"))
+        .containsOnlyOnce("cannot find symbol")
+        .doesNotContain("stack trace", "\u001b", "\r", MAELSTROM_RAN);
+    assertThat(make("format")).doesNotContain("\u001b");
   }
 }

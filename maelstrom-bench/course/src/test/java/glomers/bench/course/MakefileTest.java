@@ -38,8 +38,7 @@ class MakefileTest {
       String jar = module + "/target/" + module + ".jar";
       String test = flags + " --bin " + jar;
       return (target + ": $(call built," + module + ")")
-          + ("\n\t$(call maelstrom-test," + test + ")")
-          + (limits.isEmpty() ? "" : "\n\t$(call check-limits," + limits + ")");
+          + ("\n\t$(call maelstrom-test," + test + ")");
     }
   }
 
@@ -54,6 +53,10 @@ class MakefileTest {
     scenarios.stream()
         .filter(scenario -> !scenario.options.isEmpty())
         .map(scenario -> scenario.target + ": solution-options = " + scenario.options)
+        .forEach(expected::add);
+    scenarios.stream()
+        .filter(scenario -> !scenario.limits.isEmpty())
+        .map(scenario -> scenario.target + ": course-limits = " + scenario.limits)
         .forEach(expected::add);
     expected.addAll(aliases(scenarios, Scenario::challenge, Scenario::target));
     expected.addAll(aliases(scenarios, Scenario::module, Scenario::challenge));

@@ -1,0 +1,55 @@
+#!/bin/sh
+# Fails, and names the possible values, if one of make's variables has a wrong value.
+#
+# Usage, in the repository's root:  check-variables.sh NAME=VALUE...
+max_integer=2147483647
+
+# Usage: reject CHOICES [LINE...]
+reject() {
+  printf '%s\n' "$name must be $1, not '$value'." >&2
+  shift
+  [ $# = 0 ] || printf '%s\n' "$@" >&2
+  exit 2
+}
+
+# Usage: is_between TEXT MIN MAX. Further flags may follow the number, because make copies the value into a command.
+is_between() {
+  [ "${1%% -*}" -ge "$2" ] 2> /dev/null && [ "${1%% -*}" -le "$3" ]
+}
+
+reject_module() {
+  set --
+  for tests in */src/test/java maelstrom-*/*/src/test/java; do
+    # Only `make site` builds the website.
+    case $tests in '*'* | *'/*/'* | maelstrom-bench/web/*) continue ;; esac
+    set -- "$@" "  ${tests%/src/test/java}"
+  done
+  reject "a directory with tests" "Choose one of:" "$@"
+}
+
+for assignment; do
+  name=${assignment%%=*}
+  value=${assignment#*=}
+  case $name in
+    DISK)
+      case $value in
+        '' | 1 | [Yy] | [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | [Oo][Nn]) ;;
+        *) reject "1 or unset" ;;
+      esac
+      ;;
+    TIME_LIMIT) [ -z "$value" ] || is_between "$value" 1 $max_integer || reject "a positive integer (seconds)" ;;
+    SEEDS) is_between "$value" 1 $max_integer || reject "a positive integer" ;;
+    PORT) is_between "$value" 0 65535 || reject "an integer from 0 to 65535" ;;
+    TIME)
+      # The recipe computes with this value, so it may be an expression such as 5*60.
+      seconds=$(sh -c 'echo $(($1))' sh "$value" 2> /dev/null)
+      is_between "$seconds" 1 $max_integer || reject "a positive integer (seconds)"
+      ;;
+    MODULE)
+      case $value in
+        '' | *[:,]*) ;; # Maven checks its own selectors
+        *) [ -d "$value/src/test/java" ] || reject_module ;;
+      esac
+      ;;
+  esac
+done
