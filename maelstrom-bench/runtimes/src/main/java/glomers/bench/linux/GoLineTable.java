@@ -226,7 +226,7 @@ final class GoLineTable {
             valueAt(function, LINE_TABLE, address),
             name);
     // The compiler generates wrappers for go statements and method values.
-    boolean isWrapper = name.contains(".gowrap") || !frame.file().endsWith(".go");
+    boolean isWrapper = name.contains(".gowrap");
     return new StackFrame(name, !isWrapper && OwnCode.contains(frame) ? frame.place() : "");
   }
 

@@ -13,6 +13,7 @@ final class DwarfLineTableTest {
         "/rustc/1a2b/library/std/src/sync/mutex.rs",
         "/usr/src/rustc-1.63.0/library/std/src/sync/mutex.rs",
         "/home/me/.rustup/toolchains/stable/lib/rustlib/src/rust/library/core/src/ptr/mod.rs",
+        "/usr/local/rustup/toolchains/stable/lib/rustlib/src/rust/library/core/src/ptr/mod.rs",
         "/home/me/.cargo/registry/src/serde-1.0.0/src/lib.rs",
         "/usr/include/stdio.h",
         "/opt/gcc/include/c++/12/mutex",

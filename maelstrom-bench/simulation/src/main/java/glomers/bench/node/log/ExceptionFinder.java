@@ -41,7 +41,7 @@ public final class ExceptionFinder {
   private static final Pattern AT =
       Pattern.compile(
           "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|glomers\\.bench\\.node\\.)"
-              + "(?:async |.*? \\()?(?:file://)?(.*?([^\\s()/:]+:\\d+))(?::\\d+)?\\)?");
+              + "(?:.*? \\(|async )?(?:file://)?(.*?([^\\s()/:]+:\\d+))(?::\\d+)?\\)?");
 
   /** Go prints the function of a frame on one line, and its file on the next. */
   private static final Pattern GO_AT = Pattern.compile("\\t(.+\\.go):(\\d{1,9}).*");

@@ -19,8 +19,8 @@ public final class OwnCode {
               "^/usr/(local/)?(include|lib|lib64|share)/",
               "(^|/)(vendor|_deps|include/c\\+\\+)/",
               "@v\\d",
-              "^(/usr/src/rustc-[^/]+|/rustc|/rust/deps|library)/|cargo/(registry|git)/|/\\.rustup/",
-              "/lib(64)?/(python|ruby/)|/site-packages/",
+              "^(/usr/src/rustc-[^/]+|/rustc|/rust/deps|library)/|cargo/(registry|git)/|/rustlib/",
+              "/lib(64)?/(python|ruby/)|/site-packages/|^<frozen ",
               "^node:|/node_modules/",
               "/(python/lockstep|maelstrom-bench-\\d[^/]*/javascript)/"));
 
@@ -42,8 +42,11 @@ public final class OwnCode {
     return !LIBRARY.matcher(file).find() && !isInGoToolchain(file);
   }
 
+  /** Checks a frame of a Go program, which may also be in assembly or in a generated wrapper. */
   public static boolean contains(Origin.Frame frame) {
-    return contains(frame.file()) && !frame.function().startsWith(COURSE_LIBRARY);
+    return frame.file().endsWith(".go")
+        && contains(frame.file())
+        && !frame.function().startsWith(COURSE_LIBRARY);
   }
 
   /** A project may have a folder such as {@code src/log} too, but has no Go runtime beside it. */

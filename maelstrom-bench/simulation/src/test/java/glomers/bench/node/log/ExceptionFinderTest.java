@@ -248,6 +248,31 @@ final class ExceptionFinderTest {
         .isEqualTo("TypeError: bad key at node.js:12");
   }
 
+  @Test
+  void an_asynchronous_frame_of_the_javascript_runtime_is_skipped() {
+    assertThat(
+            firstIn(
+                """
+                Error: no such file
+                    at async open (node:internal/fs/promises:639:25)
+                    at async file:///app/node.mjs:12:5
+                """))
+        .isEqualTo("Error: no such file at node.mjs:12");
+  }
+
+  @Test
+  void a_frozen_python_module_is_skipped() {
+    assertThat(
+            firstIn(
+                """
+                Traceback (most recent call last):
+                  File "/app/node.py", line 3, in <module>
+                  File "<frozen os>", line 714, in __getitem__
+                KeyError: 'PEERS'
+                """))
+        .isEqualTo("KeyError: 'PEERS' at node.py:3");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
