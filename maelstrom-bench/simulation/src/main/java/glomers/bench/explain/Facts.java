@@ -54,11 +54,11 @@ final class Facts {
         .or(facts::malformedReply)
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
-        .or(facts::silenceAfterUpdate)
         .or(facts::overwrite)
         .or(facts::successAfterFailure)
         .or(() -> Obstacles.stuckLock(run))
-        .or(() -> ProtocolErrors.reusedId(run));
+        .or(() -> ProtocolErrors.reusedId(run))
+        .or(facts::silenceAfterUpdate);
   }
 
   /**
@@ -202,9 +202,10 @@ final class Facts {
   private boolean isSilentUntilFinalReads(String node, long fromNanos) {
     long untilNanos =
         run.operations().filter(Operation::isFinal).findFirst().orElseThrow().invokedNanos();
-    return run.sentBy(node).stream()
-        .filter(one -> !one.traced().involvesClient())
-        .noneMatch(one -> one.sentNanos() >= fromNanos && one.sentNanos() < untilNanos);
+    return fromNanos < untilNanos
+        && run.sentBy(node).stream()
+            .filter(one -> !one.traced().involvesClient())
+            .noneMatch(one -> one.sentNanos() >= fromNanos && one.sentNanos() < untilNanos);
   }
 
   /** Returns the operations that wrote the anomaly's values, or that contribute to its sum. */

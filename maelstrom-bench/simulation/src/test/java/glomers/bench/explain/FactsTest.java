@@ -54,6 +54,22 @@ final class FactsTest {
     return scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
   }
 
+  @Test
+  void a_silence_after_an_update_does_not_hide_an_overwrite() {
+    scenes.succeeded(0, 2, "n2", "add", "4", "null");
+
+    assertThat(factsAfterTwoWrites(5, 7)).singleElement().asString().startsWith("n1 wrote 7");
+  }
+
+  @Test
+  void an_update_after_the_first_final_read_is_not_followed_by_a_silence() {
+    scenes.finalOk(100, 1, "n1", "read", "null", "0").succeeded(200, 1, "n1", "add", "1", "null");
+    sent(201, "n1", "n0", "{'type':'share'}");
+    scenes.finalOk(300, 0, "n0", "read", "null", "0");
+
+    assertThat(scenes.facts(wrongSum())).isEmpty();
+  }
+
   // -------------------------------------------------------------------------------------- protocol
 
   @Test
