@@ -25,6 +25,7 @@ final class OperationText {
   private static final Set<String> KEY_VALUE = Set.of("read", "write", "cas");
 
   private final Set<String> keys;
+  private final boolean showsAllKeys;
   private final Subjects subjects;
 
   private static final int MAX_ERROR_CHARS = 80;
@@ -38,7 +39,7 @@ final class OperationText {
   /**
    * Creates a formatter.
    *
-   * @param showsAllKeys whether to keep the keys that the anomaly is not about
+   * @param showsAllKeys whether to keep the keys that the anomaly is not about, if all fit
    */
   OperationText(Anomaly anomaly, boolean showsAllKeys) {
     this.offsets =
@@ -47,7 +48,8 @@ final class OperationText {
             .map(one -> one.output().path("offset").asLong(0))
             .toList();
     this.subjects = Subjects.of(anomaly);
-    this.keys = showsAllKeys ? Set.of() : subjects.keys();
+    this.keys = subjects.keys();
+    this.showsAllKeys = showsAllKeys;
   }
 
   String of(Operation operation) {
@@ -109,7 +111,10 @@ final class OperationText {
 
   /** Lists a few of the elements that are about the anomaly's keys, and counts the rest. */
   private <E> String some(Stream<E> all, Function<E, String> key, Function<E, String> words) {
-    List<E> own = all.filter(one -> keys.isEmpty() || keys.contains(key.apply(one))).toList();
+    List<E> elements = all.toList();
+    boolean keepsAll = keys.isEmpty() || showsAllKeys && elements.size() <= MAX_LISTED;
+    List<E> own =
+        elements.stream().filter(one -> keepsAll || keys.contains(key.apply(one))).toList();
     return own.isEmpty() ? "other keys" : firsts(own, words, own.size());
   }
 

@@ -184,6 +184,19 @@ final class TraceSelectorTest {
   }
 
   @Test
+  void other_keys_do_not_displace_the_key_of_the_anomaly() {
+    String reads =
+        IntStream.range(0, 7).mapToObj(key -> "[\"r\"," + key + ",1]").toList().toString();
+    Scenes scenes = new Scenes().succeeded(0, 0, "n0", "txn", reads, reads);
+    Anomaly anomaly =
+        scenes
+            .anomaly("thin-air-read", "1 was not written.", 0)
+            .about(Subject.ofKey(Json.number(6)));
+
+    assertThat(scenes.trace(anomaly).text()).singleElement().asString().contains("read 6 → 1");
+  }
+
+  @Test
   void the_trace_of_a_divergence_shows_only_the_affected_key() {
     Scenes scenes =
         new Scenes()
