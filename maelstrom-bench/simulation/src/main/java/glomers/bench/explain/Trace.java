@@ -22,6 +22,9 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
   /** The background of a trace is printed only up to this many lines in total. */
   private static final int MAX_LINES = 30;
 
+  /** The limit for a trace without background, such as the outline of many elections. */
+  private static final int MAX_RELEVANT_LINES = 100;
+
   /** The minimum and maximum width, in characters, of the column that precedes the fate. */
   private static final int MIN_COLUMN = 16;
 
@@ -37,7 +40,7 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
     this(title, lines, notes, List.of());
   }
 
-  /** How much a line matters. A trace that is too long loses only its background. */
+  /** How much a line matters. A trace that is too long loses its least relevant lines. */
   public enum Relevance {
     /** An explanation is about the event, or the failure needs it. The line is always shown. */
     REQUIRED,
@@ -129,7 +132,9 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
   /** Formats the trace and its notes. */
   public List<String> text() {
     long relevant = lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
-    List<Line> shown = mostRelevant(Math.max(MAX_LINES, (int) relevant));
+    long required = lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
+    int limit = Math.clamp(relevant, MAX_LINES, MAX_RELEVANT_LINES);
+    List<Line> shown = mostRelevant(Math.max(limit, (int) required));
     List<String> text = new ArrayList<>(columns(shown));
     if (shown.size() < lines.size()) {
       text.add("(" + PlainText.count(lines.size() - shown.size(), "more event") + " not shown)");

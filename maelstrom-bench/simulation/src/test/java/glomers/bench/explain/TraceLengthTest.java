@@ -48,6 +48,20 @@ final class TraceLengthTest {
   }
 
   @Test
+  void related_events_are_cut_to_a_hundred_lines() {
+    Scenes scenes = new Scenes();
+    for (int i = 0; i < 150; i++) {
+      scenes.fault(10 * i, "pause", true, "pause n" + i, "n" + i);
+    }
+    scenes.succeeded(5_000, 1, "n1", "read", "null", "[]");
+    List<String> lines = scenes.trace(scenes.anomaly("stale-read", "It is stale.", 0)).text();
+
+    assertThat(lines).hasSize(100 + 1);
+    assertThat(count(lines, "read → []")).isEqualTo(1);
+    assertThat(lines.getLast()).endsWith("(51 more events not shown)");
+  }
+
+  @Test
   void a_long_trace_keeps_all_of_its_required_events() {
     List<String> lines = findings(40, 200);
 
