@@ -429,7 +429,7 @@ final class CausesTest {
                 gossip.run();
               });
         };
-    assertThat(shrunkScreen(test("g-counter", 2, "--rate 20 --rules maelstrom", hasNoTimer)))
+    assertThat(shrunkScreen(test("g-counter", 2, "--rate 20 --time-limit 1", hasNoTimer)))
         .containsPattern(
             "n\\d received the add at 0 s, and sent nothing to another node or a service from then")
         .doesNotContain("If the clients start");
