@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
  */
 public record Trace(String title, List<Line> lines, List<String> notes, List<Snippet> snippets) {
 
-  /** The background of a trace is printed only up to this many lines in total. */
-  private static final int MAX_LINES = 30;
+  /** A trace of at most this many lines is printed whole. */
+  private static final int MAX_WHOLE_LINES = 30;
 
-  /** The limit for a trace without background, such as the outline of many elections. */
-  private static final int MAX_RELEVANT_LINES = 100;
+  /** The limit for a longer trace, such as the outline of many elections. */
+  private static final int MAX_SELECTED_LINES = 100;
 
   /** The minimum and maximum width, in characters, of the column that precedes the fate. */
   private static final int MIN_COLUMN = 16;
@@ -131,16 +131,20 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
 
   /** Formats the trace and its notes. */
   public List<String> text() {
-    long relevant = lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
-    long required = lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
-    int limit = Math.clamp(relevant, MAX_LINES, MAX_RELEVANT_LINES);
-    List<Line> shown = mostRelevant(Math.max(limit, (int) required));
+    List<Line> shown = lines.size() <= MAX_WHOLE_LINES ? lines : selectedLines();
     List<String> text = new ArrayList<>(columns(shown));
     if (shown.size() < lines.size()) {
       text.add("(" + PlainText.count(lines.size() - shown.size(), "more event") + " not shown)");
     }
     text.addAll(notes);
     return text.stream().map(PlainText::line).toList();
+  }
+
+  /** Returns all required lines and, up to the limit, the others that are not background. */
+  private List<Line> selectedLines() {
+    long relevant = lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
+    long required = lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
+    return mostRelevant((int) Math.max(required, Math.min(relevant, MAX_SELECTED_LINES)));
   }
 
   /**

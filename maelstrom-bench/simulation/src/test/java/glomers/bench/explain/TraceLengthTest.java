@@ -38,13 +38,13 @@ final class TraceLengthTest {
   }
 
   @Test
-  void a_longer_trace_is_cut_to_its_thirty_most_relevant_lines() {
-    List<String> lines = findings(2, 200);
+  void a_longer_trace_loses_its_background_and_does_not_fill_the_space() {
+    List<String> lines = findings(2, 28);
 
     assertThat(count(lines, "nemesis")).isEqualTo(2);
     assertThat(count(lines, "read → []")).isEqualTo(1);
-    assertThat(count(lines, "ping_")).isEqualTo(27);
-    assertThat(lines.getLast()).endsWith("(173 more events not shown)");
+    assertThat(count(lines, "ping_")).isZero();
+    assertThat(lines.getLast()).endsWith("(28 more events not shown)");
   }
 
   @Test

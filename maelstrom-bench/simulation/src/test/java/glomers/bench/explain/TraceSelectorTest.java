@@ -285,9 +285,10 @@ final class TraceSelectorTest {
     scenes.succeeded(30, 0, "n0", "read", "null", "0");
 
     assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text())
-        .hasSize(30 + 1)
-        .startsWith("  0.000 s  c0 → n0   add 1, acknowledged")
-        .endsWith("  0.030 s  c0 → n0   read → 0", "(1 more event not shown)");
+        .containsExactly(
+            "  0.000 s  c0 → n0  add 1, acknowledged",
+            "  0.030 s  c0 → n0  read → 0",
+            "(29 more events not shown)");
   }
 
   @Test
@@ -299,7 +300,7 @@ final class TraceSelectorTest {
     scenes.succeeded(80, 0, "n0", "read", "null", "0");
 
     assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text())
-        .hasSize(30 + 1)
+        .hasSize(3 + 1)
         .anyMatch(line -> line.contains("n40") && line.endsWith("dropped by partition"));
   }
 
