@@ -61,9 +61,9 @@ limit-flags = $(and $(course-limits),$(if $(call has-disk,$@),,$(or $($@.limits)
 # These three functions run the test tool with the given arguments, and show its command.
 test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)
 
-# The bench includes the limits in its verdict, and lists them below it. The command is therefore shown without them.
+# The bench includes the limits in its verdict, and lists them below it, so the printed command does not repeat their values.
 define test-with-limits
-@printf '%s\n' $(call quoted,$(test-without-limits))
+@printf '%s\n' $(call quoted,$(test-without-limits)) "make adds the course's limits to this command."
 @$(call test-without-limits,$(limit-flags) $(1))
 endef
 
