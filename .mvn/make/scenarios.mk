@@ -67,16 +67,20 @@ define test-with-limits
 @$(call test-without-limits,$(limit-flags) $(1))
 endef
 
-# Maelstrom has no limits, so the bench checks the saved run. If the tool saved none, store/latest is still an earlier run.
+# Maelstrom has no limits, so the bench checks the saved run. If the test saved none, store/latest is still an earlier run.
 define test-before-limits
 @readlink store/latest > target/latest || true
 $(test-without-limits)
 @test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
-	printf '\n%s\n' "Maelstrom checks only correctness. The course also sets these limits:"; \
+	printf '\n%s\n' "This verdict covers only correctness. The course also sets these limits:"; \
 	$(BENCH) limits store/latest $(limit-flags); }
 endef
 
-run-test = $(if $(limit-flags),$(if $(on-bench),$(test-with-limits),$(test-before-limits)),$(test-without-limits))
+# With either tool, the limits apply only to a run that is saved in ./store. With these flags, the test may save none there.
+may-save-no-run = $(filter --runs --no-store --store,$(argument-words))
+test-applies-limits = $(if $(may-save-no-run),,$(on-bench))
+
+run-test = $(if $(limit-flags),$(if $(test-applies-limits),$(test-with-limits),$(test-before-limits)),$(test-without-limits))
 
 # ---- One scenario
 

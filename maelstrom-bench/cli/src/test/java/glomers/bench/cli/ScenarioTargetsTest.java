@@ -190,6 +190,15 @@ final class ScenarioTargetsTest {
     assertThat(make("3d DISK=1")).contains("bench ran: test -w").doesNotContain(LIMITS_OF_3D);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--runs 20 --nemesis partition", "--runs=20", "--no-store", "--store elsewhere"})
+  void the_limits_do_not_apply_if_no_run_is_saved_in_the_store(String flags) throws IOException {
+    installBench(0);
+    assertThat(make("3d", "ARGS=--simulate " + flags))
+        .containsOnlyOnce("bench ran")
+        .doesNotContain(LIMITS_OF_3D, "limits", "Error");
+  }
+
   @Test
   void the_limits_are_checked_after_maelstrom_has_saved_a_run() throws IOException {
     installBench(1);
