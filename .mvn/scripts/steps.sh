@@ -6,6 +6,9 @@
 program=$2/target/$2.jar
 usage_status=2
 
+# A reader's own program may ignore --help, and would then wait for messages from the terminal.
+exec < /dev/null
+
 # The help lists the steps, separated by commas, below the line that introduces --step.
 list_steps() {
   "$program" --help 2> /dev/null | sed -n '/^Select a step/{n;s/^ *//p;}'

@@ -231,6 +231,14 @@ final class ScenarioTargetsTest {
   }
 
   @Test
+  void a_program_without_help_does_not_read_the_input_of_make() throws IOException {
+    clone.writeExecutable("echo/target/echo.jar", "#!/bin/sh\n[ -p /dev/stdin ] && touch waited\n");
+    assertThat(make("1")).contains(MAELSTROM_RAN);
+    assertThat(make("1 STEP=own")).contains(MAELSTROM_RAN);
+    assertThat(clone.root().resolve("waited")).doesNotExist();
+  }
+
+  @Test
   void the_default_step_does_not_override_the_node_options_in_args() throws IOException {
     install("broadcast", BroadcastProgram.class);
     assertThat(make("3b", "ARGS=-- --step flood")).contains("broadcast.jar -- --step flood\n");
