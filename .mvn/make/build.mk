@@ -9,7 +9,7 @@ assignment-of = $(if $(call is-given,$(1)),$(call quoted,$(1)=$(strip $($(1)))))
 reject-step = @echo "Each module has its own steps. Name a scenario: make 3c STEP=flood" >&2; exit 2
 valid-variables:
 	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
-	$(if $(STEP),$(if $(filter all simulate,$(MAKECMDGOALS)),$(reject-step)))
+	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
 need-jdk: valid-variables
 	@sh .mvn/scripts/need-jdk.sh

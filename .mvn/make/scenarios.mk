@@ -34,6 +34,7 @@ data-option = --data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S)
 STEP :=
 
 has-other-program = $(filter --bin --bin=%,$(ARGS))
+selects-our-step = $(if $(has-other-program),,$(STEP))
 
 # Returns the step that a scenario runs, given its target. The command names even the default step, because reports and the list
 # of runs read the step from the command. It names none if ARGS chooses the program or its options.
@@ -85,7 +86,7 @@ run-test = $(if $(limit-flags),$(if $(test-applies-limits),$(test-with-limits),$
 # ---- One scenario
 
 # Stops if our solution has no step that STEP names.
-need-step = $(if $(STEP),$(if $(has-other-program),,@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP)))))
+need-step = $(if $(selects-our-step),@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP))))
 
 # Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
 describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(or $(STEP),$(call default-step,$@))) \

@@ -30,14 +30,15 @@ reject_module() {
 for assignment; do
   name=${assignment%%=*}
   value=${assignment#*=}
+  [ -n "$value" ] || continue
   case $name in
     DISK)
       case $value in
-        '' | 1 | [Yy] | [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | [Oo][Nn]) ;;
+        1 | [Yy] | [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | [Oo][Nn]) ;;
         *) reject "1 or unset" ;;
       esac
       ;;
-    TIME_LIMIT) [ -z "$value" ] || is_between "$value" 1 $max_integer || reject "a positive integer (seconds)" ;;
+    TIME_LIMIT) is_between "$value" 1 $max_integer || reject "a positive integer (seconds)" ;;
     SEEDS) is_between "$value" 1 $max_integer || reject "a positive integer" ;;
     PORT) is_between "$value" 0 65535 || reject "an integer from 0 to 65535" ;;
     TIME)
@@ -47,7 +48,7 @@ for assignment; do
       ;;
     MODULE)
       case $value in
-        '' | *[:,]*) ;; # Maven checks its own selectors
+        *[:,]*) ;; # Maven checks its own selectors
         *) [ -d "$value/src/test/java" ] || reject_module ;;
       esac
       ;;

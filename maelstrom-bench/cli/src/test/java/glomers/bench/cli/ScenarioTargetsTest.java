@@ -291,10 +291,17 @@ final class ScenarioTargetsTest {
     "TIME_LIMIT=",
     "SEEDS=5 --seed 7",
     "TIME=5*60",
+    "TIME=",
     "PORT=0"
   })
   void an_unusual_value_that_works_is_accepted(String variable) throws IOException {
     assertThat(make("1", variable)).contains(MAELSTROM_RAN);
+  }
+
+  @Test
+  void all_scenarios_may_run_one_step_of_another_program() throws IOException {
+    installBench(0);
+    assertThat(make("simulate STEP=own ARGS=--bin=mine")).contains("bench ran: suite");
   }
 
   @Test
