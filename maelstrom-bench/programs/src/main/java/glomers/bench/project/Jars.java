@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -33,9 +34,6 @@ import java.util.stream.Stream;
 
 /** Inspects, writes and starts jars. */
 final class Jars {
-
-  /** The home directory of the Java that runs the bench. */
-  static final Path OWN_JAVA_HOME = Path.of(System.getProperty("java.home"));
 
   /** These options suit one of many small processes, and keep the JVM's messages off STDOUT. */
   private static final List<String> JVM_OPTIONS =
@@ -89,8 +87,8 @@ final class Jars {
   }
 
   /**
-   * Returns whether a jar holds a program that is not built on {@code maelstrom-core}, and must
-   * therefore run in a JVM of its own.
+   * Returns whether a jar's program must run in a JVM of its own, because it needs a newer Java
+   * than the bench's or is not built on {@code maelstrom-core}.
    */
   private static boolean needsOwnJvm(Path file) throws IOException {
     Optional<String> main = mainClass(file).map(name -> name.replace('.', '/') + ".class");
@@ -98,9 +96,25 @@ final class Jars {
       return false;
     }
     try (var classPath = new URLClassLoader(new URL[] {file.toUri().toURL()}, null)) {
-      return classPath.findResource(main.get()) != null
-          && classPath.findResource(CORE + "runtime/Nodes.class") == null
-          && !refersToCore(file);
+      return requiredJava(file) > Jdks.OWN_VERSION
+          || classPath.findResource(main.get()) != null
+              && classPath.findResource(CORE + "runtime/Nodes.class") == null
+              && !refersToCore(file);
+    }
+  }
+
+  /** Returns the version of Java that a jar's main class needs, or 0 if that class is missing. */
+  private static int requiredJava(Path jar) throws IOException {
+    String main = mainClass(jar).orElse("").replace('.', '/') + ".class";
+    try (var classPath = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+      if (!(classPath.findResource(main) instanceof URL url)) {
+        return 0;
+      }
+      URLConnection connection = url.openConnection();
+      connection.setUseCaches(false); // the jar may have been rebuilt
+      try (InputStream in = connection.getInputStream()) {
+        return Jdks.requiredBy(in.readAllBytes());
+      }
     }
   }
 
@@ -136,8 +150,9 @@ final class Jars {
 
   /** Describes a jar, or a class folder with a manifest. */
   static BuiltProgram describe(Path file, Target target) {
-    Launch launch = launch(SourceTree.real(file));
+    Launch launch;
     try {
+      launch = launch(SourceTree.real(file));
       if (target.isOrdinaryProcess() || needsOwnJvm(file)) {
         return BuiltProgram.traced(file, launch, false);
       }
@@ -154,11 +169,14 @@ final class Jars {
         new InProcess(List.of(file), main));
   }
 
-  /** Describes how to start a jar: by its own launcher if it has one, or on the bench's Java. */
-  private static Launch launch(Path jar) {
+  /** Describes how to start a jar: by its own launcher if it has one, or on a suitable Java. */
+  private static Launch launch(Path jar) throws IOException {
     return Script.startsItself(jar)
         ? Launch.of(jar)
-        : launch(jar, OWN_JAVA_HOME, List.of("-jar", jar.toString()));
+        : launch(
+            jar,
+            Jdks.toRun(jar, requiredJava(jar), Jdks.OWN_HOME),
+            List.of("-jar", jar.toString()));
   }
 
   static Launch launch(Path file, Path javaHome, List<String> arguments) {

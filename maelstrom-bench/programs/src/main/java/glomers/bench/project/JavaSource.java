@@ -85,7 +85,7 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     Path classes = copyToCache(scratch, source, builder);
     return Jars.launch(
         source,
-        Jars.OWN_JAVA_HOME,
+        Jdks.OWN_HOME,
         List.of("-Xmx256m", "--class-path", classPath(classes, source), main));
   }
 

@@ -27,7 +27,7 @@ enum JvmBuildTool {
       List<Path> poms = pomsUpToRoot(module);
       Path root = poms.getLast().getParent();
       String configuration = SourceTree.text(poms);
-      Path javaHome = javaHome(configuration);
+      Path javaHome = Jdks.toBuild(configuration);
       List<String> command = new ArrayList<>();
       command.add(wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn"));
       // Tests are neither compiled nor run. Maven needs the phase to resolve other modules' test
@@ -71,7 +71,7 @@ enum JvmBuildTool {
               "-PmaelstromBenchModule=" + module,
               "-PmaelstromBenchReport=" + report,
               "maelstromBenchClassPath");
-      Map<String, String> environment = Map.of("JAVA_HOME", javaHome(configuration).toString());
+      Map<String, String> environment = Map.of("JAVA_HOME", Jdks.toBuild(configuration).toString());
       builder.run(root, command, environment, "https://gradle.org/install");
       List<String> lines = SourceTree.text(report).lines().toList();
       return Result.of(
@@ -97,12 +97,6 @@ enum JvmBuildTool {
   private static final List<String> GRADLE_BUILDS = List.of("build.gradle", "build.gradle.kts");
   private static final List<String> GRADLE_SETTINGS =
       List.of("settings.gradle", "settings.gradle.kts");
-
-  private static final Pattern REQUIRED_JAVA =
-      Pattern.compile(
-          "(?:(?:release|source|target|java\\.version)>|JavaLanguageVersion\\.of\\(|JavaVersion\\.VERSION_|jvmToolchain\\()(\\d\\d)\\b");
-
-  private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
   final String title;
 
@@ -199,30 +193,5 @@ enum JvmBuildTool {
     return Optional.of(root.resolve(script))
         .filter(file -> Files.isExecutable(file) && Files.exists(root.resolve(neededFile)))
         .map(Path::toString);
-  }
-
-  /**
-   * Returns the user's default JDK, unless the project requires a newer one. The bench's own JDK is
-   * only the second choice, because older plugins and versions of Gradle fail on it.
-   */
-  private static Path javaHome(String configuration) {
-    int required = highest(REQUIRED_JAVA, configuration);
-    return Optional.ofNullable(System.getenv("JAVA_HOME"))
-        .filter(home -> !home.isBlank())
-        .map(Path::of)
-        .or(() -> Script.onPath("javac").map(it -> SourceTree.real(it).getParent().getParent()))
-        .filter(home ->
-            highest(INSTALLED_JAVA, SourceTree.text(home.resolve("release")))
-                >= Math.max(1, required))
-        .orElse(Jars.OWN_JAVA_HOME);
-  }
-
-  private static int highest(Pattern version, String text) {
-    return version
-        .matcher(text)
-        .results()
-        .mapToInt(it -> Integer.parseInt(it.group(1)))
-        .max()
-        .orElse(0);
   }
 }

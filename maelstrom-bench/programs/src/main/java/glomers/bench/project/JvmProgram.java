@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,22 +145,23 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
     Path jar = Path.of(builder.output(path) + ".jar");
     List<String> arguments = new ArrayList<>(result.jvmOptions());
     arguments.addAll(List.of("-jar", jar.toString()));
+    CompiledClass mainClass = mainClass(result.classPath());
+    Path javaHome = Jdks.toRun(main, mainClass.requiredJava(), result.javaHome());
     builder.launcher(
         jar,
-        Jars.launch(jar, result.javaHome(), arguments),
-        Jars.referringTo(result.classPath(), mainClass(result.classPath())));
+        Jars.launch(jar, javaHome, arguments),
+        Jars.referringTo(result.classPath(), mainClass.name()));
     return Jars.describe(jar, target);
   }
 
   /** Finds the class in the compiler's output, because each language names it differently. */
-  private String mainClass(List<Path> classPath) {
+  private CompiledClass mainClass(List<Path> classPath) {
     String packagePath = packagePath(main);
     return classPath.stream()
         .flatMap(entry -> SourceTree.entries(entry.resolve(packagePath)).stream())
         .filter(file -> file.toString().matches(".*(?<!\\$|\\$Companion)\\.class"))
         .map(JvmProgram::parse)
-        .filter(this::isMainClass)
-        .map(type -> type.thisClass().asInternalName().replace('/', '.'))
+        .filter(compiled -> isMainClass(compiled.model()))
         .findFirst()
         .orElseThrow(() ->
             new ProjectException(
@@ -185,9 +187,22 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
         && type.methods().stream().anyMatch(method -> method.methodName().equalsString("main"));
   }
 
-  private static ClassModel parse(Path file) {
+  private record CompiledClass(ClassModel model, int requiredJava) {
+    String name() {
+      return model.thisClass().asInternalName().replace('/', '.');
+    }
+  }
+
+  private static CompiledClass parse(Path file) {
     try {
-      return ClassFile.of().parse(Files.readAllBytes(file));
+      byte[] bytes = Files.readAllBytes(file);
+      int requiredJava = Jdks.requiredBy(bytes);
+      if (requiredJava > Jdks.OWN_VERSION) {
+        // The parser refuses a newer version, although it can read the names that are needed here.
+        ByteBuffer.wrap(bytes)
+            .putShort(Jdks.MAJOR_VERSION_OFFSET, (short) ClassFile.latestMajorVersion());
+      }
+      return new CompiledClass(ClassFile.of().parse(bytes), requiredJava);
     } catch (IOException | IllegalArgumentException e) {
       throw new ProjectException("Cannot read %s: %s. Clean the project.", file, e.getMessage());
     }

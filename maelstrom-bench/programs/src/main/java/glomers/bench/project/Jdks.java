@@ -1,0 +1,81 @@
+package glomers.bench.project;
+
+import java.lang.classfile.ClassFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Chooses between the user's JDK and the one that runs the bench. */
+final class Jdks {
+
+  /** The home directory of the Java that runs the bench. */
+  static final Path OWN_HOME = Path.of(System.getProperty("java.home"));
+
+  static final int OWN_VERSION = Runtime.version().feature();
+
+  private static final Pattern REQUIRED_JAVA =
+      Pattern.compile(
+          "(?:(?:release|source|target|java\\.version)>|JavaLanguageVersion\\.of\\(|JavaVersion\\.VERSION_|jvmToolchain\\()(\\d\\d)\\b");
+
+  private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+
+  /** The position of a class file's major version (JVMS 4.1). */
+  static final int MAJOR_VERSION_OFFSET = 6;
+
+  private Jdks() {}
+
+  /** Returns the version of Java for which a class was compiled, or 0 if its file is truncated. */
+  static int requiredBy(byte[] classFile) {
+    return classFile.length < MAJOR_VERSION_OFFSET + Short.BYTES
+        ? 0
+        : ByteBuffer.wrap(classFile).getShort(MAJOR_VERSION_OFFSET)
+            - ClassFile.latestMajorVersion()
+            + OWN_VERSION;
+  }
+
+  /**
+   * Returns the user's default JDK, unless the project requires a newer one. The bench's own JDK is
+   * only the second choice, because older plugins and versions of Gradle fail on it.
+   */
+  static Path toBuild(String configuration) {
+    int required = Math.max(1, highest(REQUIRED_JAVA, configuration));
+    return ofUser().findFirst().filter(home -> version(home) >= required).orElse(OWN_HOME);
+  }
+
+  /**
+   * Returns the preferred JDK, unless a program needs a newer one than both it and the bench's.
+   *
+   * @param required the version of Java for which the program was compiled
+   * @throws ProjectException if the user has no such JDK
+   */
+  static Path toRun(Path program, int required, Path preferred) {
+    return Stream.concat(Stream.of(preferred), ofUser())
+        .filter(home -> required <= OWN_VERSION || version(home) >= required)
+        .findFirst()
+        .orElseThrow(() ->
+            new ProjectException(
+                "%1$s was compiled for Java %2$d, but the bench runs on Java %3$d and found no JDK %2$d. Set JAVA_HOME to JDK %2$d or later, or compile the program for Java %3$d.",
+                program, required, OWN_VERSION));
+  }
+
+  /** Returns the JDK in {@code JAVA_HOME}, followed by the one on the {@code PATH}. */
+  private static Stream<Path> ofUser() {
+    return Stream.concat(
+        Stream.ofNullable(System.getenv("JAVA_HOME")).filter(home -> !home.isBlank()).map(Path::of),
+        Script.onPath("javac").stream().map(it -> SourceTree.real(it).getParent().getParent()));
+  }
+
+  private static int version(Path home) {
+    return highest(INSTALLED_JAVA, SourceTree.text(home.resolve("release")));
+  }
+
+  private static int highest(Pattern version, String text) {
+    return version
+        .matcher(text)
+        .results()
+        .mapToInt(it -> Integer.parseInt(it.group(1)))
+        .max()
+        .orElse(0);
+  }
+}
