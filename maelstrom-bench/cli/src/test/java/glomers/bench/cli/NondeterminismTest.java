@@ -61,9 +61,9 @@ final class NondeterminismTest {
     assertThat(alone.status()).isEqualTo(1);
     assertThat(alone.out())
         .contains("\n  - lost: ", "\n  - not-repeatable (warning): ")
-        .containsPattern(
-            "\n  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n"
-                + "  - Other anomalies, possibly with the same cause: \\d+ × lost");
+        .contains(
+            "\n  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n")
+        .containsPattern("\n  - Other anomalies, possibly with the same cause: \\d+ × lost");
   }
 
   @Test
