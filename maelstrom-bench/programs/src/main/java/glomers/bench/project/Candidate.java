@@ -114,12 +114,13 @@ record Candidate(
   private static String lowerCaseCode(List<Path> files) {
     return files.stream()
         .map(Comments::removedFrom)
+        .map(UnitTests::removedFrom)
         .collect(Collectors.joining("\n"))
         .toLowerCase(Locale.ROOT);
   }
 
   private static String lowerCaseText(List<Path> files) {
-    return SourceTree.text(files).toLowerCase(Locale.ROOT);
+    return UnitTests.removedFrom(SourceTree.text(files)).toLowerCase(Locale.ROOT);
   }
 
   private static Set<Topic> topicsIn(String source, BiPredicate<Topic, String> isMentioned) {

@@ -162,7 +162,7 @@ record CargoProgram(
   private static List<Path> modulesIn(Path directory) {
     return SourceTree.files(directory).stream()
         .filter(file -> file.toString().endsWith(".rs"))
-        .filter(file -> !file.startsWith(directory.resolve("bin")))
+        .filter(file -> !file.startsWith(directory.resolve("bin")) && !UnitTests.isRustModule(file))
         .toList();
   }
 

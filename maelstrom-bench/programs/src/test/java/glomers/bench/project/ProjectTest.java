@@ -574,6 +574,56 @@ final class ProjectTest {
     assertThat(repository.find("3a")).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"src/main.rs", "src/bin/unique-ids.rs"})
+  void a_rust_unit_test_that_quotes_another_challenge_is_no_evidence(String main) {
+    repository.write(main, "use solutions::node;\nconst REPLY: &str = \"generate_ok\";");
+    repository.write("src/lib.rs", "pub mod node;\n#[cfg(test)]\nmod tests;");
+    repository.write("src/tests.rs", "const REPLY: &str = \"txn_ok\";");
+    repository.write(
+        "src/node.rs",
+        """
+        #[cfg(test)]
+        mod tests {
+            #[test]
+            fn parses_a_reply() {
+
+                assert_eq!(reply_to("echo"), "echo_ok");
+            }
+        }
+        """);
+    Path root = repository.root();
+    var program =
+        new CargoProgram(root, "node:1", "bin", "node", root.resolve(main), List.of(), false);
+
+    Candidate candidate = Candidate.of(program, "unique-ids").withImportedTopics();
+
+    assertThat(candidate.handled()).containsExactly(Topic.UNIQUE_IDS);
+    assertThat(candidate.received()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n"})
+  void only_the_code_around_a_python_unit_test_is_evidence(String newline) {
+    repository.write("main.py", "#!/usr/bin/env python3\nimport ids\ntype = 'echo_ok'");
+    repository.write(
+        "ids.py",
+        """
+        class ReplyTest(unittest.TestCase):
+            def setUp(self):
+
+                self.reply = 'txn_ok'
+        def test_poll():
+            assert reply_to('poll') == 'poll_ok'
+        REPLY = 'generate_ok'
+        """
+            .replace("\n", newline));
+
+    assertThat(repository.find("2")).containsExactly("./main.py");
+    assertThat(repository.find("5a")).isEmpty();
+    assertThat(repository.find("6a")).isEmpty();
+  }
+
   @Test
   void a_longer_identifier_does_not_name_a_module() {
     repository.write(
