@@ -140,9 +140,12 @@ public record Trace(String title, List<Line> lines, List<String> notes, List<Sni
     return text.stream().map(PlainText::line).toList();
   }
 
-  /** Returns all required lines and, up to the limit, the others that are not background. */
+  /** Returns all required lines and, up to the limit, the other relevant or anomalous ones. */
   private List<Line> selectedLines() {
-    long relevant = lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
+    long relevant =
+        lines.stream()
+            .filter(one -> one.relevance != Relevance.BACKGROUND || one.isAnomalous)
+            .count();
     long required = lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
     return mostRelevant((int) Math.max(required, Math.min(relevant, MAX_SELECTED_LINES)));
   }

@@ -391,10 +391,7 @@ public final class TraceSelector {
 
   /** Adds the messages between servers, and the clients' retries, which are not operations. */
   private void addAllMessages() {
-    serverMessages()
-        .map(Message::traced)
-        .forEach(one ->
-            builder.add(one, one.fate().isMissed() ? Relevance.REACTION : Relevance.BACKGROUND));
+    serverMessages().forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
     run.messages()
         .filter(one -> run.repetitionOf(one).isPresent())
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
