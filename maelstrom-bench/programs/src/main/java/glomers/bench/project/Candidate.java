@@ -104,9 +104,9 @@ record Candidate(
     return Pattern.compile("(?<!\\w)" + name + "(?!\\w)").matcher(lowerCaseCode).find();
   }
 
-  /** Returns whether the program's library mentions the messages of a challenge. */
+  /** Returns whether the program's library mentions the messages of a challenge, even in a test. */
   boolean hasLibraryFor(String challenge) {
-    String source = lowerCaseText(program.importedSources());
+    String source = SourceTree.text(program.importedSources()).toLowerCase(Locale.ROOT);
     return topicsIn(source, Topic::isHandledBy).contains(Topic.of(challenge))
         || topicsIn(source, Topic::isReceivedBy).contains(Topic.of(challenge));
   }

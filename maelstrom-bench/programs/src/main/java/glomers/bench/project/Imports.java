@@ -57,7 +57,7 @@ final class Imports {
   /** Returns the files that a Rust file declares as modules, or includes by their paths. */
   static List<Path> ofRust(Path source, List<Path> files) {
     List<String> names =
-        RUST.matcher(Comments.removedFrom(source))
+        RUST.matcher(UnitTests.removedFrom(Comments.removedFrom(source)))
             .results()
             .map(match -> match.group(1) == null ? match.group(2) : match.group(1))
             .toList();

@@ -584,9 +584,12 @@ final class ProjectTest {
         "src/node.rs",
         """
         #[cfg(test)]
+        // The examples are from the course.
         mod tests {
             #[test]
             fn parses_a_reply() {
+                let request = r#"
+        {"type": "echo"}"#;
 
                 assert_eq!(reply_to("echo"), "echo_ok");
             }
@@ -622,6 +625,7 @@ final class ProjectTest {
     assertThat(repository.find("2")).containsExactly("./main.py");
     assertThat(repository.find("5a")).isEmpty();
     assertThat(repository.find("6a")).isEmpty();
+    assertThat(repository.open("").findNamed("5a", Optional.empty())).hasSize(1);
   }
 
   @Test
