@@ -64,7 +64,7 @@ test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)
 
 # The bench includes the limits in its verdict, and lists them below it, so the printed command does not repeat their values.
 define test-with-limits
-@printf '%s\n' $(call quoted,$(test-without-limits)) "make adds the course's limits to this command."
+@printf '%s\n' $(call quoted,$(test-without-limits)) "make also passes the course's limits, which are listed below, as flags."
 @$(call test-without-limits,$(limit-flags) $(1))
 endef
 

@@ -183,7 +183,7 @@ final class ScenarioTargetsTest {
     installBench(1);
     assertThat(make("3d MAELSTROM=" + BENCH))
         .contains("\n" + BENCH + " test -w broadcast", "Error 1")
-        .contains("\nmake adds the course's limits to this command.\n")
+        .contains("\nmake also passes the course's limits, which are listed below, as flags.\n")
         .containsOnlyOnce("bench ran")
         .containsOnlyOnce(LIMITS_OF_3D)
         .contains("bench ran: test " + LIMITS_OF_3D + " -w broadcast");
