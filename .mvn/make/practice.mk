@@ -26,6 +26,7 @@ endef
 else
 # One check covers all scenarios of a challenge, and their limits, so it replaces their recipes.
 maelstrom-test :=
+check-limits :=
 CHECKS := $(CHALLENGES:%=check-%)
 .PHONY: $(CHECKS)
 $(foreach s,$(SCENARIOS),$(eval $(s): check-$(call challenge-of,$(s))))

@@ -57,7 +57,13 @@ course-limits :=
 
 # The course's limits do not apply to a run in which nodes are killed. A variable such as eb-one.limits replaces them, which lets
 # CI ignore the latency on a busy machine.
-limit-flags = $(and $(course-limits),$(if $(call has-disk,$@),,$(or $($@.limits),$(course-limits))))
+applicable-limits = $(and $(1),$(if $(call has-disk,$@),,$(or $($@.limits),$(1))))
+limit-flags = $(call applicable-limits,$(course-limits))
+
+# Fails if the run that a recipe has just saved exceeds the given limits. If it saved none, store/latest is still an earlier run.
+check-limits = $(if $(applicable-limits),@test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
+	printf '\n%s\n' "This verdict covers only correctness. The course also sets these limits:"; \
+	$(BENCH) limits store/latest $(applicable-limits); })
 
 # These three functions run the test tool with the given arguments, and show its command.
 test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)
@@ -68,20 +74,21 @@ define test-with-limits
 @$(call test-without-limits,$(limit-flags) $(1))
 endef
 
-# Maelstrom has no limits, so the bench checks the saved run. If the test saved none, store/latest is still an earlier run.
+# Maelstrom has no limits, so the bench checks the saved run.
 define test-before-limits
-@readlink store/latest > target/latest || true
 $(test-without-limits)
-@test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
-	printf '\n%s\n' "This verdict covers only correctness. The course also sets these limits:"; \
-	$(BENCH) limits store/latest $(limit-flags); }
+$(call check-limits,$(course-limits))
 endef
 
 # With either tool, the limits apply only to a run that is saved in ./store. With these flags, the test may save none there.
 may-save-no-run = $(filter --runs --no-store --store,$(argument-words))
 test-applies-limits = $(if $(may-save-no-run),,$(on-bench))
 
-run-test = $(if $(limit-flags),$(if $(test-applies-limits),$(test-with-limits),$(test-before-limits)),$(test-without-limits))
+# The file target/latest remembers the run before this one.
+define run-test
+@readlink store/latest > target/latest || true
+$(if $(and $(limit-flags),$(test-applies-limits)),$(test-with-limits),$(test-before-limits))
+endef
 
 # ---- One scenario
 

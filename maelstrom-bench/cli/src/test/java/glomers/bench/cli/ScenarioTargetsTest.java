@@ -212,6 +212,23 @@ final class ScenarioTargetsTest {
         .doesNotContain("readlink");
   }
 
+  @Test
+  void a_recipe_can_check_limits_after_its_test() throws IOException {
+    installBench(1);
+    clone.link("bin/ln", assumeInstalled("ln"));
+    clone.writeExecutable("bin/java", "#!/bin/sh\nmkdir store && ln -s run store/latest\n");
+    clone.write(
+        "own.mk",
+        """
+        mnb:
+        \t$(call maelstrom-test,-w broadcast --bin broadcast/target/broadcast.jar)
+        \t$(call check-limits,--max-millis 50)
+        """);
+
+    assertThat(make("-f Makefile -f own.mk mnb"))
+        .contains("bench ran: limits store/latest --max-millis 50", "Error 1");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "3b, broadcast.jar -- --step hub",
