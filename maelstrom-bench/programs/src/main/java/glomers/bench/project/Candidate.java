@@ -73,11 +73,15 @@ record Candidate(
     }
     // A shared library may define the messages of all topics, so use it only if neither the name
     // nor the program's own source identifies a topic.
-    Set<Topic> shared =
-        label.isPresent()
-            ? Set.of()
-            : topicsIn(lowerCaseCode(program.librarySources()), Topic::isHandledBy);
+    Set<Topic> shared = label.isPresent() ? Set.of() : topicsOfLibrary(program);
     return new Candidate(program, label, shared, received, isNode, isRetired);
+  }
+
+  /** Resorts to unit tests, because a library that appends {@code _ok} to a type names no reply. */
+  private static Set<Topic> topicsOfLibrary(Program program) {
+    String code = code(program.librarySources());
+    Set<Topic> topics = topicsIn(lowerCaseWithoutTests(code), Topic::isHandledBy);
+    return topics.isEmpty() ? topicsIn(code.toLowerCase(Locale.ROOT), Topic::isHandledBy) : topics;
   }
 
   /**
@@ -111,16 +115,20 @@ record Candidate(
         || topicsIn(source, Topic::isReceivedBy).contains(Topic.of(challenge));
   }
 
+  private static String code(List<Path> files) {
+    return files.stream().map(Comments::removedFrom).collect(Collectors.joining("\n"));
+  }
+
   private static String lowerCaseCode(List<Path> files) {
-    return files.stream()
-        .map(Comments::removedFrom)
-        .map(UnitTests::removedFrom)
-        .collect(Collectors.joining("\n"))
-        .toLowerCase(Locale.ROOT);
+    return lowerCaseWithoutTests(code(files));
   }
 
   private static String lowerCaseText(List<Path> files) {
-    return UnitTests.removedFrom(SourceTree.text(files)).toLowerCase(Locale.ROOT);
+    return lowerCaseWithoutTests(SourceTree.text(files));
+  }
+
+  private static String lowerCaseWithoutTests(String source) {
+    return UnitTests.removedFrom(source).toLowerCase(Locale.ROOT);
   }
 
   private static Set<Topic> topicsIn(String source, BiPredicate<Topic, String> isMentioned) {

@@ -629,6 +629,14 @@ final class ProjectTest {
   }
 
   @Test
+  void a_unit_test_is_evidence_if_nothing_else_names_a_reply() {
+    repository.write("main.py", "#!/usr/bin/env python3\nimport node");
+    repository.write("node.py", "SUFFIX = '_ok'\ndef test_reply():\n    assert 'generate_ok'");
+
+    assertThat(repository.find("2")).containsExactly("./main.py");
+  }
+
+  @Test
   void a_longer_identifier_does_not_name_a_module() {
     repository.write(
         "echo.py", "#!/usr/bin/env python3\nimport library\ntype = 'echo_ok'\nnode_ids = []");
