@@ -96,7 +96,7 @@ public record Advice(String sentence, Section section) {
       Explanation explanation, RecordQueries run, RunRecord original) {
     List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
-      case LOOP -> messages.stream().noneMatch(Message::isToService);
+      case LOOP -> messages.getFirst().isBetweenNodes();
       case REPETITION ->
           messages.stream().allMatch(one -> one.isBetweenNodes() && one.hasArrived());
       case PROTOCOL ->

@@ -179,6 +179,11 @@ final class Message {
     return !id.isEmpty() && !isReply();
   }
 
+  /** Returns whether this message is a request that arrived and got no reply. */
+  boolean isUnanswered() {
+    return isRequest() && hasArrived() && reply == null;
+  }
+
   boolean isFromClient() {
     return Packet.isClient(src());
   }

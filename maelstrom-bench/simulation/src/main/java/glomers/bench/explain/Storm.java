@@ -7,18 +7,19 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,6 @@ final class Storm {
 
   private static final int MIN_REPEATS = 20;
   private static final int MIN_CHAIN = 10;
-  private static final int MAX_SHOWN_LAP = 4;
 
   /** A loop is searched from this many messages, which are spread over the run. */
   private static final int SAMPLES = 8;
@@ -88,7 +88,7 @@ final class Storm {
             sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
         .map(last -> chainTo(last, run))
         .filter(chain -> chain.size() >= MIN_CHAIN)
-        .flatMap(chain -> lap(chain, run).map(lap -> describe(lap, chain, run)).stream())
+        .flatMap(chain -> lap(chain, run).map(lap -> describeLoop(lap, chain, run)).stream())
         .findFirst();
   }
 
@@ -110,8 +110,9 @@ final class Storm {
   }
 
   /**
-   * Returns the first lap of the loop in which a chain ends. The lap begins with a request, if it
-   * has one. Unless the run was aborted, the payload must keep recurring too, because a long
+   * Returns the first lap of the loop in which a chain ends, from a message up to its recurrence.
+   * The lap begins with the message that best explains the loop: one between nodes, if possible a
+   * forwarded one. Unless the run was aborted, the payload must keep recurring too, because a long
    * conversation can also make progress.
    */
   private static Optional<List<Message>> lap(List<Message> chain, RecordQueries run) {
@@ -128,60 +129,74 @@ final class Storm {
                 (recurs ? linkAndPayload(one) : one.link() + one.type())
                     + run.placeOf(one).orElse(""))
             .toList();
-    int last = chain.size() - 1;
-    int previous = kinds.subList(0, last).lastIndexOf(kinds.get(last));
-    if (previous < 0) {
+    // The chain may end in a handler's own loop of service calls, inside a loop between nodes. That
+    // outer loop is still running if less than one of its laps has passed.
+    int end = chain.size() - 1;
+    int last =
+        IntStream.rangeClosed(0, end)
+            .filter(index -> chain.get(index).isBetweenNodes())
+            .max()
+            .stream()
+            .filter(index ->
+                previous(kinds, index) >= 0 && end - index < index - previous(kinds, index))
+            .findFirst()
+            .orElse(end);
+    if (previous(kinds, last) < 0) {
       return Optional.empty();
     }
     int first =
-        IntStream.range(previous, last)
-            .map(index -> kinds.indexOf(kinds.get(index)))
-            .boxed()
+        IntStream.range(previous(kinds, last), last)
+            .mapToObj(index -> kinds.indexOf(kinds.get(index)))
             .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index)
             .min(
-                Comparator.comparing((Integer index) -> chain.get(index).isReply())
+                Comparator.comparing((Integer index) -> !chain.get(index).isBetweenNodes())
+                    .thenComparing(index -> chain.get(index).isReply())
+                    .thenComparing(index -> chain.get(index + 1).isReply())
                     .thenComparing(index -> index))
             .orElseThrow();
     int length = 1 + kinds.subList(first + 1, kinds.size()).indexOf(kinds.get(first));
     return Optional.of(chain.subList(first, first + length + 1));
   }
 
-  private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
-    Message first = lap.getFirst();
-    StringBuilder sentence =
-        new StringBuilder(
-            format(
-                "Message storm of %s: %s",
-                size(countOfType(first.type(), run), first, run), first.asSent()));
-    List<Message> shown = lap.subList(0, Math.min(lap.size() - 1, MAX_SHOWN_LAP));
-    for (Message next : shown.subList(1, shown.size())) {
-      sentence.append(
-          next.request().isPresent()
-              ? format(", which replied %s", next.text())
-              : format(", which then sent %s to %s", next.text(), next.dest()));
-    }
-    sentence.append(
-        format(
-            ". %s, the loop began again, in a chain of %s%,d messages.",
-            shown.size() == lap.size() - 1
-                ? "With that"
-                : "After " + count(lap.size() - 1 - shown.size(), "more step"),
-            run.record().isRunaway() ? "at least " : "",
-            chain.size()));
-    List<Event> events = new ArrayList<>(shown.stream().map(Message::event).toList());
-    List<Message> before = chain.subList(0, chain.indexOf(first));
-    Stream.concat(before.stream().limit(1), before.reversed().stream().limit(2))
-        .distinct()
-        .map(Message::event)
-        .forEach(events::add);
-
-    events.add(lap.getLast().event("the loop begins again"));
-    return new Explanation(Topic.LOOP, sentence.toString(), events);
+  /** Returns the index at which an element occurred last before a given index, or -1. */
+  private static int previous(List<String> kinds, int index) {
+    return kinds.subList(0, index).lastIndexOf(kinds.get(index));
   }
 
-  /** Describes the size of a storm, of which a full journal has recorded only the beginning. */
-  private static String size(long recorded, Message example, RecordQueries run) {
-    return (run.isComplete() ? "" : "at least ") + count(recorded, example.typeName() + " message");
+  private static Explanation describeLoop(
+      List<Message> lap, List<Message> chain, RecordQueries run) {
+    Message first = lap.getFirst();
+    String sentence =
+        format(
+            "%s%s. After a lap of %s, the loop began again, in a chain of %s%,d messages.",
+            heading(countOfType(first.type(), run), first, run),
+            first.request().map(one -> ", in reply to " + one.text()).orElse(""),
+            count(lap.size() - 1, "message"),
+            run.record().isRunaway() ? "at least " : "",
+            chain.size());
+    List<Message> before = chain.subList(0, chain.indexOf(first));
+    List<Event> events =
+        Stream.of(
+                lap.stream().limit(lap.size() - 1),
+                before.stream().limit(1),
+                before.reversed().stream().limit(2))
+            .flatMap(some -> some)
+            // A trace shows the reply of a service in the line of its request.
+            .map(one -> one.request().filter(Message::isToService).orElse(one))
+            .distinct()
+            .map(Message::event)
+            .toList();
+    return new Explanation(Topic.LOOP, sentence, events)
+        .showing(lap.getLast().event("the loop begins again"));
+  }
+
+  /** Names a storm and one of its messages. A full journal has recorded only the beginning. */
+  private static String heading(long recorded, Message example, RecordQueries run) {
+    return format(
+        "Message storm of %s%s: %s",
+        run.isComplete() ? "" : "at least ",
+        count(recorded, example.typeName() + " message"),
+        example.asSent());
   }
 
   private static long countOfType(String type, RecordQueries run) {
@@ -209,16 +224,26 @@ final class Storm {
                     .thenComparing(group -> -group.size()))
             .toList();
     long rapid = groups.stream().filter(Storm::areRapid).mapToLong(List::size).sum();
-    if (groups.isEmpty() || !run.record().isRunaway() && 2 * rapid < messages.size()) {
+    if (!run.record().isRunaway() && 2 * rapid < messages.size()) {
       return Optional.empty();
     }
 
-    List<Message> copies = groups.getFirst();
+    long total = run.serverMessages().count();
+    // A forwarded message may cause several calls of a service, which then outnumber it.
+    Optional<List<Message>> repeated =
+        Stream.concat(
+                groups.stream()
+                    .filter(group -> group.getFirst().isBetweenNodes() && areRapid(group)),
+                groups.stream())
+            .filter(group -> MIN_SHARE * byType.get(group.getFirst().type()) >= total)
+            .findFirst();
+    return repeated.map(
+        copies -> describeRepeats(copies, byType.get(copies.getFirst().type()), groups, run));
+  }
+
+  private static Explanation describeRepeats(
+      List<Message> copies, long ofType, List<List<Message>> groups, RecordQueries run) {
     Message first = copies.getFirst();
-    long ofType = byType.get(first.type());
-    if (MIN_SHARE * ofType < run.serverMessages().count()) {
-      return Optional.empty();
-    }
     JsonNode payload = first.payload();
     List<Message> equal =
         groups.stream().map(List::getFirst).filter(one -> one.payload().equals(payload)).toList();
@@ -229,29 +254,60 @@ final class Storm {
             .distinct()
             .sorted()
             .toList();
+    List<Message> settled =
+        copies.stream().filter(one -> one.traced().fate() != Fate.PENDING).toList();
+    List<Message> usual = mostCommon(settled.stream(), Storm::outcome);
     String sentence =
-        format("Message storm of %s: %s", size(ofType, first, run), first.asSent())
+        heading(ofType, first, run)
             + (copies.size() == 1
                 ? "."
                 : format(", and %s.", count(copies.size() - 1, "more time")))
+            + (usual.size() <= 1
+                ? ""
+                : format(
+                    " In %,d of %,d cases, %s.",
+                    usual.size(), copies.size(), outcome(usual.getFirst())))
             + (others.isEmpty()
                 ? ""
                 : format(" %s sent the same body.", PlainText.list(others, MAX_NAMED_NODES)));
-    return Optional.of(
-        new Explanation(
-            Topic.REPETITION,
-            sentence,
-            Stream.concat(
-                    Stream.concat(
-                        copies.stream()
-                            .filter(one ->
-                                run.placeOf(one).isPresent()
-                                    && !run.placeOf(one).equals(run.placeOf(first)))
-                            .limit(1),
-                        Stream.of(first)),
-                    equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
-                .map(Message::event)
-                .toList()));
+    List<Event> events =
+        Stream.of(
+                typical(usual, run).stream(),
+                Stream.of(first),
+                equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
+            .flatMap(some -> some)
+            .distinct()
+            .map(one -> one.event(one.isUnanswered() ? "no reply" : ""))
+            .toList();
+    return new Explanation(Topic.REPETITION, sentence, events);
+  }
+
+  /** Describes what happened to a message, in a clause. */
+  private static String outcome(Message copy) {
+    if (!copy.hasArrived()) {
+      return "the message was " + copy.fate();
+    }
+    String silence = copy.isRequest() ? " received it but did not reply" : " received it";
+    return copy.dest() + copy.reply().map(one -> " replied " + one.typeName()).orElse(silence);
+  }
+
+  /**
+   * Returns the earliest copy that has the most common source lines. Lines are recorded only at the
+   * beginning of a storm, so the copies without any are not counted.
+   */
+  private static Optional<Message> typical(List<Message> copies, RecordQueries run) {
+    Function<Message, List<String>> lines =
+        one -> Stream.concat(run.placeOf(one).stream(), run.placeOfReceiver(one).stream()).toList();
+    List<Message> alike =
+        mostCommon(copies.stream().filter(one -> !lines.apply(one).isEmpty()), lines);
+    return Stream.concat(alike.stream(), copies.stream()).findFirst();
+  }
+
+  /** Returns the messages that have the most frequent value of a property, in order. */
+  private static List<Message> mostCommon(Stream<Message> messages, Function<Message, ?> property) {
+    return messages.collect(groupingBy(property, LinkedHashMap::new, toList())).values().stream()
+        .max(Comparator.comparingInt(List::size))
+        .orElse(List.of());
   }
 
   /** Returns whether most intervals between many messages are very short. */

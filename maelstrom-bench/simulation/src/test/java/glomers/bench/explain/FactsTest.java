@@ -175,7 +175,7 @@ final class FactsTest {
     repeat(1);
     assertThat(scenes.warnings())
         .containsExactly(
-            "Message storm of 120 gossip messages: n0 sent “gossip 7” to n1 at 0 s, and 119 more times.");
+            "Message storm of 120 gossip messages: n0 sent “gossip 7” to n1 at 0 s, and 119 more times. In 120 of 120 cases, n1 received it.");
   }
 
   @Test
@@ -208,7 +208,7 @@ final class FactsTest {
     }
     assertThat(scenes.warnings().getFirst())
         .contains(
-            "n0 sent “gossip 7” to n1 at 0 s, which then sent “gossip 7” to n2, which then sent “gossip 7” to n0.",
+            "n0 sent “gossip 7” to n1 at 0 s. After a lap of 3 messages, the loop began again",
             "chain of 120 messages");
   }
 
@@ -219,7 +219,7 @@ final class FactsTest {
     }
     assertThat(scenes.warnings().getFirst())
         .startsWith("Message storm")
-        .doesNotContain("which then sent", "loop");
+        .doesNotContain("lap", "loop");
   }
 
   @Test
@@ -231,7 +231,7 @@ final class FactsTest {
       }
     }
     assertThat(scenes.warnings().getFirst())
-        .contains("which then sent “gossip”")
+        .contains("sent “gossip”", "After a lap of 2 messages")
         .doesNotContain("ignored");
   }
 
