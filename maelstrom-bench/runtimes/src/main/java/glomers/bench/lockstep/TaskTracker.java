@@ -24,8 +24,16 @@ import tools.jackson.databind.JsonNode;
  */
 final class TaskTracker {
 
-  /** The handler to which a task belongs, and what the task is handling. */
-  private record State(long handler, Origin origin) {}
+  /**
+   * The handler to which a task belongs, and what the task is handling.
+   *
+   * @param isCallback whether the task began with a reply, unlike a task that has waited for one
+   */
+  private record State(long handler, Origin origin, boolean isCallback) {
+    State with(Origin other) {
+      return new State(handler, other, isCallback);
+    }
+  }
 
   /** Identifies a request by the other party and the {@code msg_id}. */
   private record Request(String peer, JsonNode id) {}
@@ -75,8 +83,7 @@ final class TaskTracker {
       case "wake" -> wake(number, state(Long.parseLong(fields[2])));
       case "timer" -> fireTimer(number);
       case "reset" -> tasks.remove(number);
-      case "write" ->
-          nextWriter = Optional.of(new State(state(number).handler, takeOrigin(number)));
+      case "write" -> nextWriter = Optional.of(state(number).with(takeOrigin(number)));
       case "reach" -> reach(number);
       case "exit" ->
           takeOrigin(number).stack().stream().findFirst().ifPresent(line -> log.crash(node, line));
@@ -86,17 +93,16 @@ final class TaskTracker {
   }
 
   private State state(long task) {
-    return tasks.computeIfAbsent(task, _ -> new State(++handlerCount, Origin.UNKNOWN));
+    return tasks.computeIfAbsent(task, _ -> new State(++handlerCount, Origin.UNKNOWN, false));
   }
 
   private void parse(long task, Packet input) {
     JsonNode body = input.body();
     Long requester = handlersByOwnRequest.get(new Request(input.src(), body.path("in_reply_to")));
-    tasks.put(
-        task,
-        new State(requester == null ? ++handlerCount : requester, Origin.handling(input.id())));
+    long handler = requester == null ? ++handlerCount : requester;
+    tasks.put(task, new State(handler, Origin.handling(input.id()), requester != null));
     if (requester == null) {
-      firstInputsByHandler.put(handlerCount, input);
+      firstInputsByHandler.put(handler, input);
     }
     if (Packet.isClient(input.src())) {
       requestsOfTurn.put(
@@ -106,7 +112,7 @@ final class TaskTracker {
 
   /**
    * Records a line. After a timer, the task may be a periodic one that its handler has only
-   * started.
+   * started. A callback handles a reply, and continues the first message only if a client waits.
    */
   private void reach(long task) {
     Origin origin = takeOrigin(task);
@@ -117,12 +123,13 @@ final class TaskTracker {
     log.reach(
         origin.stack(),
         Optional.ofNullable(firstInputsByHandler.get(state(task).handler))
-            .filter(_ -> !origin.isAfterTimer()));
+            .filter(_ -> !origin.isAfterTimer())
+            .filter(input -> !state(task).isCallback || Packet.isClient(input.src())));
   }
 
   private void wake(long task, State waker) {
     if (waker.handler == state(task).handler) {
-      tasks.put(task, waker);
+      tasks.put(task, state(task).with(waker.origin));
     } else if (waker.origin.equals(Origin.UNKNOWN.afterTimer())) {
       fireTimer(task); // for example, the goroutine that cancels a context at its deadline
     } else {
@@ -131,7 +138,7 @@ final class TaskTracker {
   }
 
   private void fireTimer(long task) {
-    tasks.put(task, new State(state(task).handler, state(task).origin.afterTimer()));
+    tasks.put(task, state(task).with(state(task).origin.afterTimer()));
   }
 
   private Origin takeOrigin(long task) {
