@@ -356,9 +356,12 @@ final class CourseCommandTest {
 
     assertThat(bench.out())
         .containsSubsequence(
-            "\nUNKNOWN  1 has no verdict", "1 node, 1 operation", "Message storm", "budget of work")
+            "\nUNKNOWN  1 has no verdict, because a message storm aborted ",
+            "run with the storm: 1 node, 1 operation",
+            "Message storm",
+            "budget of work")
         .contains("  next          fix the loop")
-        .doesNotContain("may tolerate", "--processes");
+        .doesNotContain("failing", "may tolerate", "--processes");
     assertThat(bench.status()).isEqualTo(2);
   }
 
@@ -587,5 +590,16 @@ final class CourseCommandTest {
     assertThat(run("all --simulate").out())
         .contains("Found no solution of 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c.")
         .containsPattern("\nSkipped 2, 6a, 6b, 6c, .* name it: .* 2 -C ");
+  }
+
+  @Test
+  void all_says_that_it_skips_a_challenge_whose_reply_only_a_unit_test_names() throws IOException {
+    HostTools.assumeInstalled("python3");
+    Files.writeString(
+        repository.resolve("main.py"),
+        "#!/usr/bin/env python3\nREPLY = 'echo_ok'\ndef test_ids():\n    assert 'generate_ok'\n");
+
+    assertThat(run("all --simulate").out())
+        .contains("\nSkipped 2, for which the bench found no handler outside unit tests");
   }
 }

@@ -259,7 +259,7 @@ final class WorkBudget implements Network.Observer {
       return;
     }
     if (growsExponentially()) {
-      abort(RunRecord.Runaway.GROWTH, "the messages between nodes grew exponentially");
+      abort(RunRecord.Runaway.GROWTH, "the size of the messages between nodes grew exponentially");
     } else {
       abortStorm();
     }

@@ -56,10 +56,12 @@ public record Shrunk(
   public String headline() {
     String limit = " (time ran out; see --shrink-seconds)";
     String size = sizeAndReplays();
+    String undecided = run.record().isRunaway() ? "run with the storm" : "run without a verdict";
+    String noun = run.verdict().validity().isFailure() ? "failing run" : undecided;
     return switch (extent) {
-      case MINIMAL -> "Smallest failing run: " + size;
-      case INTERMITTENT -> "Smallest failing run found: " + size;
-      case PARTIAL -> "Partly shrunk failing run: " + size + limit;
+      case MINIMAL -> "Smallest " + noun + ": " + size;
+      case INTERMITTENT -> "Smallest " + noun + " found: " + size;
+      case PARTIAL -> "Partly shrunk " + noun + ": " + size + limit;
       case NONE -> "Not shrunk: " + size + limit;
     };
   }

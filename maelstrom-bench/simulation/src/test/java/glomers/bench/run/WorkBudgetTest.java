@@ -35,9 +35,9 @@ final class WorkBudgetTest {
         Runs.shrink(test("broadcast", 3, "--rules all", BuggyNodes::forwardsForever)).orElseThrow();
 
     assertThat(shrunk.run().verdict().validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(shrunk.headline()).isEqualTo("Smallest failing run: 2 nodes, 1 operation");
+    assertThat(shrunk.headline()).isEqualTo("Smallest run with the storm: 2 nodes, 1 operation");
     assertThat(screen(shrunk.run()))
-        .contains("which then sent “broadcast ", "the loop begins again");
+        .contains("sent “broadcast ", "After a lap of 2 messages", "the loop begins again");
     Explanations.assertTraced(shrunk.run());
   }
 

@@ -88,7 +88,10 @@ record CheckOutcome(
               }
               + (retries == 0 ? "" : ", after " + PlainText.count(retries, "repeated attempt"))
               + (result.tally().mayFailOnMaelstrom() ? Diagnostic.MAELSTROM_MAY_FAIL : "");
-      case UNKNOWN -> id + " has no verdict in " + where;
+      case UNKNOWN ->
+          last.run().filter(run -> run.record().isRunaway()).isPresent()
+              ? id + " has no verdict, because a message storm aborted " + where
+              : id + " has no verdict in " + where;
       case INVALID, CRASHED -> id + " fails in " + where;
     };
   }

@@ -216,12 +216,12 @@ final class SolutionCheck {
     return areAllValid && project.problems().isEmpty() ? 0 : 1;
   }
 
-  /** Names the challenges that may be solved in a library, which may also only define messages. */
+  /** Names the challenges that only a test or a library mentions, which may yet be unsolved. */
   private void printSkipped(List<String> skipped) {
     if (!skipped.isEmpty()) {
       terminal.println(
           format(
-              "Skipped %s, whose messages appear only in imported files. If you have solved a challenge there, name it: %s",
+              "Skipped %s, for which the bench found no handler outside unit tests and imported files. If you have solved such a challenge, name it: %s",
               String.join(", ", skipped), command.commandWith(skipped.getFirst())));
     }
   }
