@@ -30,6 +30,9 @@ record ChoiceLine(
 
   private static final Pattern COMMAND = Pattern.compile("(?i)(build|run) ?: ?(.*)");
 
+  /** Only an option can follow the path of a program, so this column names none. */
+  private static final Pattern UNKNOWN_KEY = Pattern.compile("(\\w+) ?: [^-].*");
+
   /**
    * Parses a line; empty if it is blank or a comment.
    *
@@ -51,6 +54,10 @@ record ChoiceLine(
         require(!command.group(2).isEmpty(), "has an empty " + kind + " command");
         require(commands.put(kind, command.group(2)) == null, "has two " + kind + " commands");
       } else {
+        Matcher unknown = UNKNOWN_KEY.matcher(String.join(" ", sources(column)));
+        if (unknown.matches()) {
+          throw new IllegalArgumentException("has the unknown key '" + unknown.group(1) + "'");
+        }
         require(
             words.isEmpty() || column.getFirst().source().equals("--") && !words.contains("--"),
             "has a column that is neither a command nor -- with arguments");

@@ -63,6 +63,8 @@ final class ChoiceFileTest {
         "3c | 'My Node.py'; Did you mean my node.py?",
         "3c | build: make; neither a program nor a run command",
         "3c | run: ./node | tee log; For a pipeline, write a script",
+        "3c | biuld: make | run: ./node; unknown key 'biuld'",
+        "3c | 'my node.py' | args: fast; unknown key 'args'",
         "3c | run:; empty run command",
         "challenge | program; the challenge 'challenge'"
       })

@@ -23,6 +23,7 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +39,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +47,6 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -57,13 +56,9 @@ public final class PlanFile {
 
   private static final int VERSION = 3;
 
-  /**
-   * Rejects unknown keys, and strings in place of numbers, to catch errors in plans that are edited
-   * by hand.
-   */
+  /** Rejects strings in place of numbers, to catch errors in plans that are edited by hand. */
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
@@ -259,15 +254,50 @@ public final class PlanFile {
     }
     require(!json.isNull(), "it is empty");
     requireElements(json);
+    requireKnownKeys(json);
     try {
       Plan plan = plan(MAPPER.treeToValue(json, Content.class));
       PlanWarnings.in(json, plan.options()).forEach(warnings);
       return plan;
-    } catch (UnrecognizedPropertyException e) {
-      throw new PlanFormatException(
-          Json.flaw(e, json) + "; known keys: " + new TreeSet<>(e.getKnownPropertyIds()));
     } catch (JacksonException e) {
       throw new PlanFormatException(Json.flaw(e, json));
+    }
+  }
+
+  /** Precedes the mapper, which would report a mistyped key only as a missing one. */
+  private static void requireKnownKeys(JsonNode json) {
+    requireKeys("", json, keys(Content.class, Stream.empty()));
+    Stream<String> parameters =
+        NodeFaults.kinds().stream()
+            .flatMap(kind -> NodeFaults.of(kind).defaultParameters().keySet().stream());
+    Map<String, List<String>> keysByList = new LinkedHashMap<>();
+    keysByList.put("operations", keys(Invoked.class, Stream.empty()));
+    keysByList.put("faults", keys(Fault.class, parameters));
+    keysByList.put("decisions", keys(Decided.class, Stream.of(Kind.values()).map(one -> one.key)));
+    keysByList.forEach((list, known) -> {
+      for (int index = 0; index < json.path(list).size(); index++) {
+        requireKeys(list + "[" + index + "].", json.path(list).path(index), known);
+      }
+    });
+  }
+
+  /** Returns the keys of a record. A map that collects further keys has no key of its own. */
+  private static List<String> keys(Class<? extends Record> type, Stream<String> further) {
+    Stream<String> own =
+        Stream.of(type.getRecordComponents())
+            .filter(one -> !one.getAccessor().isAnnotationPresent(JsonAnyGetter.class))
+            .map(RecordComponent::getName);
+    return Stream.concat(own, further).toList();
+  }
+
+  private static void requireKeys(String place, JsonNode object, Collection<String> known) {
+    for (String key : object.propertyNames()) {
+      require(
+          known.contains(key),
+          "%s: unknown key '%s'; known: %s",
+          place + key,
+          key,
+          String.join(", ", known));
     }
   }
 
@@ -439,15 +469,15 @@ public final class PlanFile {
     int copy = line.isCopy().orElse(false) ? 1 : 0;
     for (String key : line.values().keySet()) {
       JsonNode value = line.values().get(key);
-      Optional<Kind> kind = Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst();
-      require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
+      Kind kind =
+          Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst().orElseThrow();
       require(value.isNumber() || value.isBoolean(), "%s must not be %s", place + key, value);
       try {
         long decided =
             value.isNumber()
-                ? exactly(value.decimalValue(), digits(kind.get()))
+                ? exactly(value.decimalValue(), digits(kind))
                 : value.booleanValue() ? 1 : 0;
-        decisions.put(new DecisionName(kind.get(), line.about(), line.number(), copy), decided);
+        decisions.put(new DecisionName(kind, line.about(), line.number(), copy), decided);
       } catch (ArithmeticException e) {
         throw new PlanFormatException(place + key + ": " + value + " is out of range");
       }

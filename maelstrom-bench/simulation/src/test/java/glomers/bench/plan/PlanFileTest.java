@@ -79,8 +79,8 @@ final class PlanFileTest {
       value = {
         "\"version\": 3         | \"version\": 4       | version: only versions 1 to 3 are supported",
         "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
-        "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known keys:"
-            + " [ask, atSeconds, client, with]",
+        "\"with\":7            | \"whit\":7           | operations[0].whit: unknown key 'whit'; known:"
+            + " atSeconds, client, ask, with",
         "\"client\":0            | \"client\":3         | operations[0].client: there is no client"
             + " 3",
         "{\"0\":\"n0\"}          | {\"0\":\"n7\"}       | nodesByClient: unknown node 'n7'",
@@ -186,6 +186,17 @@ final class PlanFileTest {
       assertThat(complaint(plan.replaceFirst("(\"" + key + "\": ?)[\\d.]+,", edit)))
           .contains(key + (edit.isEmpty() ? " is missing" : " must not be"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"version", "clock", "ask", "with", "fault", "fromSeconds", "about", "isLost"})
+  void a_mistyped_key_is_called_unknown_even_if_the_right_key_is_required(String key) {
+    String plan = deciding("{\"about\":\"n0>n1\",\"number\":0,\"isLost\":true}");
+
+    assertThat(complaint(plan.replaceFirst("\"" + key + "\":", "\"" + key + "x\":")))
+        .containsPattern("unknown key '" + key + "x'; known: .*\\b" + key + "\\b")
+        .doesNotContain("must not be");
   }
 
   private static String complaint(String plan) {
