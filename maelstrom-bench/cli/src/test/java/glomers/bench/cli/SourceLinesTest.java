@@ -22,6 +22,8 @@ final class SourceLinesTest {
 
   private static final String REPLY = "context.reply(request, new GenerateOk(\"same\"));";
 
+  private static final String LIBRARY_NAMES = "vendor/me@v2/node_modules/site-packages/nodes";
+
   @TempDir Path folder;
 
   @Test
@@ -60,7 +62,7 @@ final class SourceLinesTest {
     HostTools.assumeInstalled("node");
     Path node =
         Files.writeString(
-            folder.resolve("node.js"),
+            Files.createDirectories(folder.resolve(LIBRARY_NAMES)).resolve("node.js"),
             """
             require('readline').createInterface({ input: process.stdin }).on('line', line => {
               const { src, dest, body } = JSON.parse(line);
@@ -90,12 +92,17 @@ final class SourceLinesTest {
    * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
    */
   private String screen(String fixture, String command, String bug) throws IOException {
+    return screen("my nodes", fixture, command, bug);
+  }
+
+  private String screen(String project, String fixture, String command, String bug)
+      throws IOException {
     if (fixture.endsWith(".go")) {
       HostTools.assumeLockstepGo();
     } else {
       HostTools.assumeInstalled("python3");
     }
-    Path source = Files.createDirectory(folder.resolve("my nodes")).resolve(fixture);
+    Path source = Files.createDirectories(folder.resolve(project)).resolve(fixture);
     Files.writeString(source, Files.readString(TestPrograms.find(fixture)).replace("\n", "\r\n"));
     return BenchCli.run(
             command, source.toString(), "--store", folder.resolve("store").toString(), "--", bug)
@@ -121,6 +128,81 @@ final class SourceLinesTest {
                 bug))
         .containsPattern("--> " + place + ": n\\d " + label)
         .containsPattern("(?m)\\| .*(//|#) " + bug + "$");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "handlers.go, overwrite",
+    "handlers.py, overwrite",
+    "handlers.go, crash",
+    "handlers.py, crash"
+  })
+  void a_project_may_be_below_folders_with_the_names_of_libraries(String fixture, String bug)
+      throws IOException {
+    String command = "test -w broadcast --simulate --seed 1 --node-count 2 --time-limit 2 --bin";
+
+    assertThat(screen(LIBRARY_NAMES, fixture, command, bug))
+        .contains("--> " + TestPrograms.lineWith(bug, TestPrograms.find(fixture)));
+  }
+
+  @Test
+  void the_crash_of_a_process_is_placed_in_such_a_project_too() throws IOException {
+    HostTools.assumeInstalled("python3");
+    Path project = Files.createDirectories(folder.resolve(LIBRARY_NAMES));
+    Files.writeString(
+        Files.createDirectory(project.resolve("vendor")).resolve("library.py"),
+        "raise KeyError('peers')\n");
+    Path node =
+        Files.writeString(
+            project.resolve("node.py"), "#!/usr/bin/env python3\nimport vendor.library\n");
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+
+    assertThat(BenchCli.run("test -w echo --no-store --no-shrink --bin", node.toString()).out())
+        .contains("KeyError: 'peers' at node.py:2");
+  }
+
+  @Test
+  void the_callback_of_a_reply_is_not_the_handler_of_a_peers_message() throws IOException {
+    HostTools.assumeInstalled("python3");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import json, sys
+            values, acknowledged = [], []
+            def send(dest, **body):
+                print(json.dumps({"src": me, "dest": dest, "body": body}), flush=True)
+            def on_copy(src, body):
+                send(src, type="ping", msg_id=body["message"] + 1)
+                values[:] = [body["message"]]  # overwrite
+            def on_ping_ok(body):
+                acknowledged.append(body["in_reply_to"])  # callback
+            for line in sys.stdin:
+                message = json.loads(line)
+                me, src, body = message["dest"], message["src"], message["body"]
+                if body["type"] == "ping_ok":
+                    on_ping_ok(body)
+                elif body["type"] == "copy":
+                    on_copy(src, body)
+                else:
+                    if body["type"] == "broadcast":
+                        values.append(body["message"])
+                        send("n1" if me == "n0" else "n0", type="copy", message=body["message"])
+                    result = {"messages": values} if body["type"] == "read" else {}
+                    send(src, type=body["type"] + "_ok", in_reply_to=body["msg_id"], **result)
+            """);
+
+    BenchCli bench =
+        BenchCli.run(
+            "test -w broadcast --simulate --seed 1 --node-count 2 --time-limit 2 --no-store --bin "
+                + node);
+
+    assertThat(bench.out())
+        .containsPattern(
+            "--> "
+                + TestPrograms.lineWith("overwrite", node)
+                + ": n\\d reached this line while handling copy")
+        .doesNotContain("# callback");
   }
 
   @Test

@@ -43,7 +43,8 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
 
   /** Returns nodes that run as processes. The program must have been built for that. */
   public ProgramSource processes() {
-    return ProcessProgram.of(program.process().orElseThrow().words());
+    Launch launch = program.process().orElseThrow();
+    return ProcessProgram.of(launch.file(), launch.words());
   }
 
   /**

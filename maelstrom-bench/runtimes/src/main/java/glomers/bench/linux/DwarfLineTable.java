@@ -6,6 +6,7 @@ import static glomers.bench.linux.ElfFile.unsigned;
 import glomers.bench.node.origin.OwnCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,8 +79,8 @@ final class DwarfLineTable {
    * Returns whether a source file belongs to a standard library or a dependency. A relative path
    * counts as a library's, because a compiler records absolute paths unless it remaps them.
    */
-  static boolean isLibrary(String path) {
-    return !path.startsWith("/") || !OwnCode.contains(path);
+  static boolean isLibrary(String path, Path executable) {
+    return !path.startsWith("/") || !OwnCode.contains(path, executable.toString());
   }
 
   /**
@@ -189,7 +190,7 @@ final class DwarfLineTable {
     List<String> ownNames =
         files.stream()
             .map(file -> resolve(base, resolve(directories.get(file.directory).path, file.path)))
-            .map(path -> isLibrary(path) ? "" : path.substring(path.lastIndexOf('/') + 1))
+            .map(path -> isLibrary(path, elf.path) ? "" : path.substring(path.lastIndexOf('/') + 1))
             .toList();
     if (lineRange > 0 && ownNames.stream().anyMatch(name -> !name.isEmpty())) {
       bytes.position(program);

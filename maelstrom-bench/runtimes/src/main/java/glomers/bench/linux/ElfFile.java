@@ -30,6 +30,7 @@ final class ElfFile implements AutoCloseable {
   private static final int RELOCATION_BYTES = 24;
   private static final int STT_FUNC = 2;
 
+  final Path path;
   private final RandomAccessFile file;
   private final long entryAddress;
   private final Map<String, Section> sections = new HashMap<>();
@@ -37,6 +38,7 @@ final class ElfFile implements AutoCloseable {
   private record Section(long address, long offset, long bytes, boolean isCompressed) {}
 
   ElfFile(Path path) throws IOException {
+    this.path = path;
     file = new RandomAccessFile(path.toFile(), "r");
     try {
       ByteBuffer header = read(0, HEADER_BYTES);

@@ -203,7 +203,11 @@ public final class TracedProgram implements ProgramSource {
 
   @Override
   public ServerNode.Factory nodes(int count, List<String> arguments) {
-    return cluster(arguments, _ -> {}).nodes(count, arguments);
+    ServerNode.Factory nodes = cluster(arguments, _ -> {}).nodes(count, arguments);
+    return (output, chance, decisions) -> {
+      output.setProgram(launch.file());
+      return nodes.create(output, chance, decisions);
+    };
   }
 
   private TracedCluster cluster(List<String> arguments, Consumer<TracedNode> beforeTurn) {

@@ -74,6 +74,7 @@ final class LockstepGuest extends StreamGuest {
     this.machine = machine;
     this.server = server;
     this.program = program;
+    world.output().setProgram(program);
     this.files = files;
     this.process = process;
     this.recordsOrigins = world.output().origins().isPresent();
@@ -288,7 +289,8 @@ final class LockstepGuest extends StreamGuest {
       while (!isWaiting && line.find()) {
         Path file = Path.of(line.group(1));
         String place = " in " + file.getFileName() + ":" + line.group(2);
-        if (file.startsWith(program.getParent()) && OwnCode.contains(line.group(1))) {
+        if (file.startsWith(program.getParent())
+            && OwnCode.contains(line.group(1), program.toString())) {
           return place;
         }
         innermost = innermost.isEmpty() ? place : innermost;

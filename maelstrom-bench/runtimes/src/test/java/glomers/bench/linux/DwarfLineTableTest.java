@@ -2,10 +2,14 @@ package glomers.bench.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DwarfLineTableTest {
+
+  private static final Path EXECUTABLE = Path.of("/home/me/node/target/debug/node");
 
   @ParameterizedTest
   @ValueSource(
@@ -15,13 +19,14 @@ final class DwarfLineTableTest {
         "/home/me/.rustup/toolchains/stable/lib/rustlib/src/rust/library/core/src/ptr/mod.rs",
         "/usr/local/rustup/toolchains/stable/lib/rustlib/src/rust/library/core/src/ptr/mod.rs",
         "/home/me/.cargo/registry/src/serde-1.0.0/src/lib.rs",
+        "/usr/src/debug/rust/rustc-1.88.0-src/library/core/src/ptr/mod.rs",
         "/usr/include/stdio.h",
         "/opt/gcc/include/c++/12/mutex",
         "library/core/src/ptr/mod.rs",
         "/home/me/node/vendor/json/json.c"
       })
   void standard_libraries_and_dependencies_are_not_the_users_code(String path) {
-    assertThat(DwarfLineTable.isLibrary(path)).isTrue();
+    assertThat(DwarfLineTable.isLibrary(path, EXECUTABLE)).isTrue();
   }
 
   @ParameterizedTest
@@ -32,6 +37,15 @@ final class DwarfLineTableTest {
         "/usr/src/app/src/main.rs"
       })
   void other_source_files_are_the_users_code(String path) {
-    assertThat(DwarfLineTable.isLibrary(path)).isFalse();
+    assertThat(DwarfLineTable.isLibrary(path, EXECUTABLE)).isFalse();
+  }
+
+  @Test
+  void a_vendor_folder_counts_only_inside_the_project() {
+    Path executable = Path.of("/home/me/vendor/node/target/debug/node");
+
+    assertThat(DwarfLineTable.isLibrary("/home/me/vendor/node/src/main.rs", executable)).isFalse();
+    assertThat(DwarfLineTable.isLibrary("/home/me/vendor/node/vendor/a/lib.rs", executable))
+        .isTrue();
   }
 }

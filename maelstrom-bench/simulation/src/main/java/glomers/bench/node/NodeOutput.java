@@ -18,6 +18,7 @@ import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.OriginLog;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -91,6 +92,11 @@ public final class NodeOutput {
    */
   public void share(Invariants ofCluster) {
     invariants = ofCluster;
+  }
+
+  /** Sets the path of the node's executable, script or project. Call it before the node starts. */
+  public void setProgram(Path path) {
+    exceptions.setProgram(path.toAbsolutePath().normalize().toString());
   }
 
   /** Makes the node record the origins of its messages. Call it before the node starts. */

@@ -2,7 +2,9 @@
 'use strict';
 const { findSourceMap } = require('module');
 const { fileURLToPath } = require('url');
+const { workerData } = require('worker_threads');
 
+const MAIN_SCRIPT = String(workerData?.program);
 const MAX_SEARCHED_CALLS = 40;
 const MAX_CALLS = 8;
 const TYPESCRIPT = /\.[mc]?ts$/;
@@ -30,8 +32,14 @@ exports.ownCalls = () => {
 /** @param {string} name a path or a URL */
 const toPath = (name) => (name.startsWith('file:') ? fileURLToPath(name) : name);
 
-/** @param {string} file */
-const isOwn = (file) => file.startsWith('/') && !file.startsWith(__dirname) && !file.includes('/node_modules/');
+/**
+ * Excludes the prelude, and every installed package that does not hold the main script.
+ * @param {string} file
+ */
+function isOwn(file) {
+  const installed = file.match(/.*\/node_modules\/([^/]+\/)?/)?.[0] ?? '';
+  return file.startsWith('/') && !file.startsWith(__dirname) && MAIN_SCRIPT.startsWith(installed);
+}
 
 /**
  * Returns a call with its line in the source code, or nothing if the call is in a library or its line is unknown.

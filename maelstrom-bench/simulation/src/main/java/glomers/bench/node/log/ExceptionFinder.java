@@ -63,8 +63,9 @@ public final class ExceptionFinder {
   private static final Pattern PYTHON_SYNTAX =
       Pattern.compile("\\s+File \"(?:.*/)?(.+?)\", line (\\d+)");
 
-  private static final Pattern NODE_SYNTAX =
-      Pattern.compile("(?:.*/)?([^/\\s]+\\.[cm]?[jt]s:\\d+)");
+  /** Node.js prints the line that threw above the stack. A syntax error has no other location. */
+  private static final Pattern NODE_HEADING =
+      Pattern.compile("(?:file://)?((?:.*/)?([^/\\s]+\\.[cm]?[jt]s:\\d+))");
 
   private static final Pattern RUST =
       Pattern.compile("thread .* panicked at (?:'(.*)', )?(.*/|)([^/]+:\\d+):\\d+:?");
@@ -99,6 +100,7 @@ public final class ExceptionFinder {
   /** Matches a frame of Java or JavaScript, including frames in libraries. */
   private static final Pattern ANY_AT = Pattern.compile("\\s+at .*(?::\\d+|\\))");
 
+  private String program = "";
   private long linesSinceWhat;
   private String what = "";
   private String place = "";
@@ -122,6 +124,11 @@ public final class ExceptionFinder {
    */
   private boolean isChained;
 
+  /** Sets the path of the program, which tells its own files from those of libraries. */
+  public synchronized void setProgram(String path) {
+    program = path;
+  }
+
   public synchronized void look(String written) {
     String above = previous;
     previous = written;
@@ -139,15 +146,13 @@ public final class ExceptionFinder {
     }
     Matcher match;
     if (isWhatNext) {
-      if ((match = PYTHON_AT.matcher(line)).matches() && OwnCode.contains(match.group(1))) {
+      if ((match = PYTHON_AT.matcher(line)).matches() && isOwn(match.group(1))) {
         place = match.group(2) + ":" + match.group(3);
         placeLine = line;
       } else if (!line.startsWith(" ") && !line.isEmpty()) {
         found(line, place);
       }
-    } else if (!what.isEmpty()
-        && (match = AT.matcher(line)).matches()
-        && OwnCode.contains(match.group(1))) {
+    } else if (!what.isEmpty() && (match = AT.matcher(line)).matches() && isOwn(match.group(1))) {
       placeLine = line;
       found(what, match.group(2));
     } else if (!what.isEmpty() && LogLine.isStackFrame(line)) {
@@ -167,26 +172,32 @@ public final class ExceptionFinder {
       isWhatNext = true;
       place = match.group(1) + ":" + match.group(2);
       placeLine = line;
-    } else if ((match = NODE_SYNTAX.matcher(line)).matches()) {
-      place = match.group(1);
+    } else if ((match = NODE_HEADING.matcher(line)).matches()) {
+      place = isOwn(match.group(1)) ? match.group(2) : "";
       placeLine = line;
     } else if ((match = RUBY.matcher(line)).matches()) {
-      found(match.group(3), OwnCode.contains(match.group(1)) ? match.group(2) : "");
+      found(match.group(3), isOwn(match.group(1)) ? match.group(2) : "");
     } else if ((match = RUST.matcher(line)).matches()) {
       isWhatNext = true;
-      place = OwnCode.contains(match.group(2)) ? match.group(3) : "";
+      place = isOwn(match.group(2)) ? match.group(3) : "";
       if (match.group(1) != null) {
         found(match.group(1), place);
       }
     }
   }
 
-  private static Optional<Origin.Frame> ownGoFrame(String functionLine, String fileLine) {
+  /** The bench usually runs in the project, whereas a launcher may be anywhere. */
+  private boolean isOwn(String file) {
+    return OwnCode.contains(file, program)
+        || OwnCode.contains(file, System.getProperty("user.dir", ""));
+  }
+
+  private Optional<Origin.Frame> ownGoFrame(String functionLine, String fileLine) {
     String function = functionLine.replaceFirst("^created by ", "");
     return Optional.of(GO_AT.matcher(fileLine))
         .filter(Matcher::matches)
         .map(at -> new Origin.Frame(at.group(1), Integer.parseInt(at.group(2)), function))
-        .filter(OwnCode::contains);
+        .filter(frame -> OwnCode.contains(frame, program));
   }
 
   /**

@@ -70,7 +70,7 @@ final class ProcessGuest implements Guest {
   }
 
   /** Returns a factory for one node's processes. The command must start with an absolute path. */
-  static Function<World, Guest> starter(List<String> command, Path directory) {
+  static Function<World, Guest> starter(Path file, List<String> command, Path directory) {
     // The thread ends when it is idle, because a search starts thousands of nodes.
     Executor control =
         new ThreadPoolExecutor(
@@ -80,7 +80,10 @@ final class ProcessGuest implements Guest {
             TimeUnit.MILLISECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("control").factory());
-    return world -> new ProcessGuest(command, directory, world.output(), control);
+    return world -> {
+      world.output().setProgram(file);
+      return new ProcessGuest(command, directory, world.output(), control);
+    };
   }
 
   @Override

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 /**
  * A program whose nodes run as processes.
  *
+ * @param file the program's executable or script
  * @param command the command, which must start with an absolute path
  * @param directory the nodes' working directory
  */
-public record ProcessProgram(List<String> command, Path directory) implements ProgramSource {
+public record ProcessProgram(Path file, List<String> command, Path directory)
+    implements ProgramSource {
 
   /** Returns the working directory that nodes have on Maelstrom. */
   static Path sharedDirectory() {
@@ -48,7 +50,7 @@ public record ProcessProgram(List<String> command, Path directory) implements Pr
   public <T> T isolated(Function<ProgramSource, T> run) {
     Path own = NodeProcesses.createDirectory(sharedDirectory());
     try {
-      return run.apply(new ProcessProgram(command, own));
+      return run.apply(new ProcessProgram(file, command, own));
     } finally {
       NodeProcesses.deleteDirectory(own);
     }
@@ -57,7 +59,9 @@ public record ProcessProgram(List<String> command, Path directory) implements Pr
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
     return ProcessGuest.starter(
-        Stream.concat(command.stream(), withCleanFolder(arguments).stream()).toList(), directory);
+        file,
+        Stream.concat(command.stream(), withCleanFolder(arguments).stream()).toList(),
+        directory);
   }
 
   /**
@@ -91,12 +95,8 @@ public record ProcessProgram(List<String> command, Path directory) implements Pr
     }
   }
 
-  /**
-   * Returns a source that runs each node as a process.
-   *
-   * @param program the command, which must start with an absolute path
-   */
-  public static ProgramSource of(List<String> program) {
-    return new ProcessProgram(program, sharedDirectory());
+  /** Returns a source that runs each node as a process, in the working directory of Maelstrom. */
+  public static ProgramSource of(Path file, List<String> command) {
+    return new ProcessProgram(file, command, sharedDirectory());
   }
 }

@@ -12,6 +12,7 @@ import glomers.bench.node.NodeOutput;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.log.LogSink;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -62,7 +63,7 @@ final class ProcessGuestTest {
             Decisions.drawnFrom(new Chance(1)));
     var output = new NodeOutput("n0", loop, network, log, (isCrash, sentence) -> loop.stop());
     Chance chance = new Chance(1);
-    return ProcessProgram.of(command)
+    return ProcessProgram.of(Path.of(command.getFirst()), command)
         .nodes(1, List.of())
         .create(output, chance, Decisions.drawnFrom(chance));
   }

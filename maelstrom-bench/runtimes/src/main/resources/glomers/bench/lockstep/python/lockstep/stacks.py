@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterable, Iterator
 from types import FrameType
 from typing import Any, NamedTuple
@@ -59,10 +60,16 @@ def is_own(frame: FrameType) -> bool:
         return False
     if file.endswith(COURSE_LIBRARY):
         return frame.f_globals.get("__name__") == "__main__"
-    if file.startswith((PRELUDE, STANDARD_LIBRARY, "<")) or "-packages" + os.sep in file:
+    if file.startswith((PRELUDE, STANDARD_LIBRARY, "<")) or _is_installed(file):
         library_files.add(file)
         return False
     return True
+
+
+def _is_installed(file: str) -> bool:
+    """Returns whether a file is in an installed package, other than one that holds the main script."""
+    above, folder, below = file.rpartition("-packages" + os.sep)
+    return bool(folder) and not "".join(sys.argv[:1]).startswith(above + folder + below.split(os.sep)[0])
 
 
 def own_calls(frames: Iterable[FrameType]) -> list[Call]:

@@ -35,12 +35,23 @@ func lockstepOwnLine(function funcInfo, address uintptr) lockstepLine {
 
 // lockstepIsOwn excludes the standard library, generated wrappers and dependencies.
 func lockstepIsOwn(function, file string) bool {
-	address := abi.FuncPCABIInternal(lockstepIsOwn)
-	thisFile, _ := funcline1(findfunc(address), address, false)
+	thisFile := lockstepFileAt(abi.FuncPCABIInternal(lockstepIsOwn))
 	standardLibrary := thisFile[:len(thisFile)-len("runtime/lockstep_stacks.go")]
+	// The folders that hold the main function too are above the project, so their names mean nothing.
+	below, mainFile := file, lockstepFileAt(abi.FuncPCABIInternal(main_main))
+	for end := 0; end < len(file) && end < len(mainFile) && file[end] == mainFile[end]; end++ {
+		if file[end] == '/' {
+			below = file[end:]
+		}
+	}
 	return lockstepHasPrefix(file, "/") && !lockstepHasPrefix(file, standardLibrary) &&
-		!lockstepIsInModuleCache(file) && !lockstepContains(file, "/vendor/") &&
+		!lockstepIsInModuleCache(below) && !lockstepContains(below, "/vendor/") &&
 		!lockstepHasPrefix(function, "github.com/jepsen-io/maelstrom/")
+}
+
+func lockstepFileAt(address uintptr) string {
+	file, _ := funcline1(findfunc(address), address, false)
+	return file
 }
 
 // lockstepIsInModuleCache returns whether a path has a module's version, as in "uuid@v1.6.0/".
