@@ -5,48 +5,34 @@ import static glomers.bench.text.PlainText.format;
 import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 
-import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
-/** Describes the loop or the repetition that makes up a message storm. */
+/** Describes a message storm by its {@link Growth}, its loop or its {@link Repetition}. */
 final class Storm {
 
   /** The minimum messages per operation for a storm, which is the limit of challenge 3d. */
   private static final long MIN_PER_OPERATION = 30;
 
-  private static final int MIN_REPEATS = 20;
   private static final int MIN_CHAIN = 10;
 
   /** A loop is searched from this many messages, which are spread over the run. */
   private static final int SAMPLES = 8;
 
   private static final int MIN_LATE_RESENDS = 5;
-  private static final int MAX_NAMED_NODES = 4;
-
-  /** Heartbeats and periodic gossip have longer intervals than this. */
-  private static final long MAX_RAPID_GAP_NANOS = 5_000_000;
 
   /** Nodes that pause this long before they reply exchange heartbeats, which are not a storm. */
   private static final long MIN_PAUSE_NANOS = 50_000_000;
-
-  /** A type that has fewer than one in this many messages does not make up the storm. */
-  private static final int MIN_SHARE = 10;
 
   /** A busy node may take this long to process a reply that was delivered to it. */
   private static final long MAX_BACKLOG_NANOS = 2_000_000_000;
@@ -66,7 +52,7 @@ final class Storm {
         .filter(_ -> run.record().isRunaway())
         .flatMap(Growth::find)
         .or(() -> loop(run))
-        .or(() -> repeats(run));
+        .or(() -> Repetition.find(run));
   }
 
   /**
@@ -88,7 +74,7 @@ final class Storm {
             sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
         .map(last -> chainTo(last, run))
         .filter(chain -> chain.size() >= MIN_CHAIN)
-        .flatMap(chain -> lap(chain, run).map(lap -> describeLoop(lap, chain, run)).stream())
+        .flatMap(chain -> lap(chain, run).map(lap -> describe(lap, chain, run)).stream())
         .findFirst();
   }
 
@@ -163,8 +149,7 @@ final class Storm {
     return kinds.subList(0, index).lastIndexOf(kinds.get(index));
   }
 
-  private static Explanation describeLoop(
-      List<Message> lap, List<Message> chain, RecordQueries run) {
+  private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
     Message first = lap.getFirst();
     String sentence =
         format(
@@ -191,7 +176,7 @@ final class Storm {
   }
 
   /** Names a storm and one of its messages. A full journal has recorded only the beginning. */
-  private static String heading(long recorded, Message example, RecordQueries run) {
+  static String heading(long recorded, Message example, RecordQueries run) {
     return format(
         "Message storm of %s%s: %s",
         run.isComplete() ? "" : "at least ",
@@ -205,123 +190,8 @@ final class Storm {
         .count();
   }
 
-  /**
-   * Finds the most frequent type of message, and its payload that was repeated most on one link.
-   */
-  private static Optional<Explanation> repeats(RecordQueries run) {
-    List<Message> messages =
-        run.serverMessages()
-            .filter(one -> one.request().isEmpty() && !one.traced().isCopy())
-            .toList();
-    Map<String, Long> byType = messages.stream().collect(groupingBy(Message::type, counting()));
-    List<List<Message>> groups =
-        messages.stream()
-            .collect(groupingBy(Storm::linkAndPayload, LinkedHashMap::new, toList()))
-            .values()
-            .stream()
-            .sorted(
-                Comparator.comparing((List<Message> group) -> -byType.get(group.getFirst().type()))
-                    .thenComparing(group -> -group.size()))
-            .toList();
-    long rapid = groups.stream().filter(Storm::areRapid).mapToLong(List::size).sum();
-    if (!run.record().isRunaway() && 2 * rapid < messages.size()) {
-      return Optional.empty();
-    }
-
-    long total = run.serverMessages().count();
-    // A forwarded message may cause several calls of a service, which then outnumber it.
-    Optional<List<Message>> repeated =
-        Stream.concat(
-                groups.stream()
-                    .filter(group -> group.getFirst().isBetweenNodes() && areRapid(group)),
-                groups.stream())
-            .filter(group -> MIN_SHARE * byType.get(group.getFirst().type()) >= total)
-            .findFirst();
-    return repeated.map(
-        copies -> describeRepeats(copies, byType.get(copies.getFirst().type()), groups, run));
-  }
-
-  private static Explanation describeRepeats(
-      List<Message> copies, long ofType, List<List<Message>> groups, RecordQueries run) {
-    Message first = copies.getFirst();
-    JsonNode payload = first.payload();
-    List<Message> equal =
-        groups.stream().map(List::getFirst).filter(one -> one.payload().equals(payload)).toList();
-    List<String> others =
-        equal.stream()
-            .map(Message::src)
-            .filter(not(first.src()::equals))
-            .distinct()
-            .sorted()
-            .toList();
-    List<Message> settled =
-        copies.stream().filter(one -> one.traced().fate() != Fate.PENDING).toList();
-    List<Message> usual = mostCommon(settled.stream(), Storm::outcome);
-    String sentence =
-        heading(ofType, first, run)
-            + (copies.size() == 1
-                ? "."
-                : format(", and %s.", count(copies.size() - 1, "more time")))
-            + (usual.size() <= 1
-                ? ""
-                : format(
-                    " In %,d of %,d cases, %s.",
-                    usual.size(), copies.size(), outcome(usual.getFirst())))
-            + (others.isEmpty()
-                ? ""
-                : format(" %s sent the same body.", PlainText.list(others, MAX_NAMED_NODES)));
-    List<Event> events =
-        Stream.of(
-                typical(usual, run).stream(),
-                Stream.of(first),
-                equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
-            .flatMap(some -> some)
-            .distinct()
-            .map(one -> one.event(one.isUnanswered() ? "no reply" : ""))
-            .toList();
-    return new Explanation(Topic.REPETITION, sentence, events);
-  }
-
-  /** Describes what happened to a message, in a clause. */
-  private static String outcome(Message copy) {
-    if (!copy.hasArrived()) {
-      return "the message was " + copy.fate();
-    }
-    String silence = copy.isRequest() ? " received it but did not reply" : " received it";
-    return copy.dest() + copy.reply().map(one -> " replied " + one.typeName()).orElse(silence);
-  }
-
-  /**
-   * Returns the earliest copy that has the most common source lines. Lines are recorded only at the
-   * beginning of a storm, so the copies without any are not counted.
-   */
-  private static Optional<Message> typical(List<Message> copies, RecordQueries run) {
-    Function<Message, List<String>> lines =
-        one -> Stream.concat(run.placeOf(one).stream(), run.placeOfReceiver(one).stream()).toList();
-    List<Message> alike =
-        mostCommon(copies.stream().filter(one -> !lines.apply(one).isEmpty()), lines);
-    return Stream.concat(alike.stream(), copies.stream()).findFirst();
-  }
-
-  /** Returns the messages that have the most frequent value of a property, in order. */
-  private static List<Message> mostCommon(Stream<Message> messages, Function<Message, ?> property) {
-    return messages.collect(groupingBy(property, LinkedHashMap::new, toList())).values().stream()
-        .max(Comparator.comparingInt(List::size))
-        .orElse(List.of());
-  }
-
-  /** Returns whether most intervals between many messages are very short. */
-  private static boolean areRapid(List<Message> copies) {
-    long rapid =
-        IntStream.range(1, copies.size())
-            .filter(i ->
-                copies.get(i).sentNanos() - copies.get(i - 1).sentNanos() < MAX_RAPID_GAP_NANOS)
-            .count();
-    return copies.size() >= MIN_REPEATS && 2 * rapid >= copies.size();
-  }
-
   /** Shortens a long payload, so that the keys of a whole run fit in memory. */
-  private static String linkAndPayload(Message message) {
+  static String linkAndPayload(Message message) {
     String payload = message.payload().toString();
     return message.link()
         + (payload.length() <= 100
