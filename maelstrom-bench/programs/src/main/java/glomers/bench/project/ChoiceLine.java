@@ -30,8 +30,7 @@ record ChoiceLine(
 
   private static final Pattern COMMAND = Pattern.compile("(?i)(build|run) ?: ?(.*)");
 
-  /** Only an option can follow the path of a program, so this column names none. */
-  private static final Pattern UNKNOWN_KEY = Pattern.compile("(\\w+) ?: [^-].*");
+  private static final Pattern KEY = Pattern.compile("(\\w[\\w-]*) ?:.*");
 
   /**
    * Parses a line; empty if it is blank or a comment.
@@ -45,18 +44,22 @@ record ChoiceLine(
     }
     require(columns.size() > 1, "has no bar between the challenge and the program");
     require(columns.getFirst().size() == 1, "must begin with one challenge");
+    boolean hasRun = columns.stream().anyMatch(column -> text(column).matches("(?i)run ?:.*"));
     Map<String, String> commands = new HashMap<>();
     List<String> words = new ArrayList<>();
     for (List<Token> column : columns.subList(1, columns.size())) {
-      Matcher command = COMMAND.matcher(String.join(" ", sources(column)));
+      Matcher command = COMMAND.matcher(text(column));
       if (command.matches()) {
         String kind = command.group(1).toLowerCase(Locale.ROOT);
         require(!command.group(2).isEmpty(), "has an empty " + kind + " command");
         require(commands.put(kind, command.group(2)) == null, "has two " + kind + " commands");
       } else {
-        Matcher unknown = UNKNOWN_KEY.matcher(String.join(" ", sources(column)));
-        if (unknown.matches()) {
-          throw new IllegalArgumentException("has the unknown key '" + unknown.group(1) + "'");
+        // The path of a program may contain a colon, but no other column may.
+        Matcher key = KEY.matcher(text(column));
+        boolean isPath = words.isEmpty() && !hasRun && !column.getFirst().source().endsWith(":");
+        if (key.matches() && !isPath) {
+          throw new IllegalArgumentException(
+              "has the unknown key '" + key.group(1) + "'; known: build, run");
         }
         require(
             words.isEmpty() || column.getFirst().source().equals("--") && !words.contains("--"),
@@ -132,6 +135,10 @@ record ChoiceLine(
     return column.isEmpty()
         ? columns.stream().filter(words -> !words.isEmpty()).count() == 1
         : column.contains("--") || column.getLast().matches("--store|--nodes-file");
+  }
+
+  private static String text(List<Token> column) {
+    return String.join(" ", sources(column));
   }
 
   private static List<String> sources(List<Token> column) {

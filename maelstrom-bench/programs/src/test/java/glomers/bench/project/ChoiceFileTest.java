@@ -65,6 +65,9 @@ final class ChoiceFileTest {
         "3c | run: ./node | tee log; For a pipeline, write a script",
         "3c | biuld: make | run: ./node; unknown key 'biuld'",
         "3c | 'my node.py' | args: fast; unknown key 'args'",
+        "3c | biuld:make | run: ./node; unknown key 'biuld'",
+        "3c | rnu: ./node; unknown key 'rnu'",
+        "3c | 'my node.py' | node-args: --fast; unknown key 'node-args'",
         "3c | run:; empty run command",
         "challenge | program; the challenge 'challenge'"
       })

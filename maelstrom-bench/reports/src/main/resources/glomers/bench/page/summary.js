@@ -51,7 +51,7 @@ function showOrigin({ shrunkFrom, takenAway }) {
     element(
       "p",
       {},
-      "The smallest failing run, reduced from ",
+      "The smallest run that was found, reduced from ",
       isPath ? element("a", { href: `${shrunkFrom.replace(/\/+$/, "")}/index.html` }, whole) : whole,
       ". It shows the same anomaly.",
     ),

@@ -227,7 +227,8 @@ final class GoLineTable {
             name);
     // The compiler generates wrappers for go statements and method values.
     boolean isWrapper = name.contains(".gowrap");
-    return new StackFrame(name, !isWrapper && OwnCode.contains(frame) ? frame.place() : "");
+    return new StackFrame(
+        name, !isWrapper && OwnCode.contains(frame, elf.path.toString()) ? frame.place() : "");
   }
 
   /**

@@ -112,7 +112,8 @@ final class TaskTracker {
 
   /**
    * Records a line. After a timer, the task may be a periodic one that its handler has only
-   * started. A callback handles a reply, and continues the first message only if a client waits.
+   * started. The line of a reply's callback counts only for a client's request, which it may still
+   * have to answer.
    */
   private void reach(long task) {
     Origin origin = takeOrigin(task);

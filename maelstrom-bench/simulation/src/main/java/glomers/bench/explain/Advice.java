@@ -96,7 +96,12 @@ public record Advice(String sentence, Section section) {
       Explanation explanation, RecordQueries run, RunRecord original) {
     List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
-      case LOOP -> messages.getFirst().isBetweenNodes();
+      // In a loop with calls of a service, the first message must be forwarded, and not be a call
+      // too.
+      case LOOP ->
+          messages.stream().noneMatch(Message::isToService)
+              || messages.getFirst().isBetweenNodes()
+                  && messages.getFirst().reply().filter(messages::contains).isEmpty();
       case REPETITION ->
           messages.stream().allMatch(one -> one.isBetweenNodes() && one.hasArrived());
       case PROTOCOL ->

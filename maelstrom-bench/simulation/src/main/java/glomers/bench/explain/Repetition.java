@@ -85,20 +85,24 @@ final class Repetition {
             .toList();
     List<Message> settled =
         copies.stream().filter(one -> one.traced().fate() != Fate.PENDING).toList();
-    List<Message> usual = mostCommon(settled.stream(), Repetition::outcome);
+    boolean expectsReply = !mayAcknowledgeOtherwise(copies, run);
+    List<Message> usual = mostCommon(settled.stream(), one -> outcome(one, expectsReply));
+    Optional<String> outcome =
+        usual.size() > 1 ? outcome(usual.getFirst(), expectsReply) : Optional.empty();
     String sentence =
         Storm.heading(ofType, first, run)
             + (copies.size() == 1
                 ? "."
                 : format(", and %s.", count(copies.size() - 1, "more time")))
-            + (usual.size() <= 1
-                ? ""
-                : format(
-                    " In %,d of %,d cases, %s.",
-                    usual.size(), copies.size(), outcome(usual.getFirst())))
+            + outcome
+                .map(clause ->
+                    format(" In %,d of %,d cases, %s.", usual.size(), copies.size(), clause))
+                .orElse("")
             + (others.isEmpty()
                 ? ""
-                : format(" %s sent the same body.", PlainText.list(others, MAX_NAMED_NODES)));
+                : format(
+                    " %s sent the same %s message.",
+                    PlainText.list(others, MAX_NAMED_NODES), first.typeName()));
     List<Event> events =
         Stream.of(
                 typical(usual, run).stream(),
@@ -106,18 +110,30 @@ final class Repetition {
                 equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
             .flatMap(some -> some)
             .distinct()
-            .map(one -> one.event(one.isUnanswered() ? "no reply" : ""))
+            .map(one -> one.event(expectsReply && one.isUnanswered() ? "no reply" : ""))
             .toList();
     return new Explanation(Topic.REPETITION, sentence, events);
   }
 
-  /** Describes what happened to a message, in a clause. */
-  private static String outcome(Message copy) {
+  /** Returns whether the receiver sent many other messages back, without {@code in_reply_to}. */
+  private static boolean mayAcknowledgeOtherwise(List<Message> copies, RecordQueries run) {
+    Message first = copies.getFirst();
+    long returned =
+        run.sentBy(first.dest()).stream()
+            .filter(one -> one.dest().equals(first.src()) && one.request().isEmpty())
+            .filter(one -> !one.type().equals(first.type()))
+            .count();
+    return 2 * returned >= copies.size();
+  }
+
+  /** Describes what happened to a message, in a clause; empty if it merely arrived. */
+  private static Optional<String> outcome(Message copy, boolean expectsReply) {
     if (!copy.hasArrived()) {
-      return "the message was " + copy.fate();
+      return Optional.of("the message was " + copy.fate());
     }
-    String silence = copy.isRequest() ? " received it but did not reply" : " received it";
-    return copy.dest() + copy.reply().map(one -> " replied " + one.typeName()).orElse(silence);
+    return expectsReply && copy.isUnanswered()
+        ? Optional.of(copy.dest() + " received it but did not reply")
+        : copy.reply().map(one -> copy.dest() + " replied " + one.typeName());
   }
 
   /**

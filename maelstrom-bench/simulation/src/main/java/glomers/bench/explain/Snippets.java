@@ -71,9 +71,12 @@ final class Snippets {
             // The request that set off a runaway has a correct reply.
             .filter(one -> !one.isFromClient() || !run.record().isRunaway())
             .toList();
-    if (explanations.stream().anyMatch(one -> one.topic() == Explanation.Topic.REPETITION)) {
-      // The sender may repeat a request only because its handler does not reply.
-      named.stream().limit(1).filter(Message::isUnanswered).forEach(snippets::addBothEnds);
+    // A request may be repeated only because its handler does not reply.
+    if (explanations.stream().anyMatch(one -> one.topic() == Explanation.Topic.REPETITION)
+        && !named.isEmpty()
+        && named.getFirst().isUnanswered()) {
+      snippets.add(named.getFirst());
+      snippets.addHandler(named.getFirst());
     }
     named.forEach(snippets::add);
     named.stream().filter(Message::isBetweenNodes).forEach(snippets::addHandler);
@@ -139,11 +142,6 @@ final class Snippets {
     if (message.isFromClient()) {
       message.reply().ifPresentOrElse(this::add, () -> addHandler(message));
     }
-  }
-
-  private void addBothEnds(Message message) {
-    add(message);
-    addHandler(message);
   }
 
   private void addHandler(Message received) {

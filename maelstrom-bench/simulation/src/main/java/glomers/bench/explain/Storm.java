@@ -10,6 +10,7 @@ import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ final class Storm {
 
   /** A loop is searched from this many messages, which are spread over the run. */
   private static final int SAMPLES = 8;
+
+  /** The last messages of a chain show whether its loop passes through several nodes. */
+  private static final int RECENT_MESSAGES = 100;
 
   private static final int MIN_LATE_RESENDS = 5;
 
@@ -97,9 +101,8 @@ final class Storm {
 
   /**
    * Returns the first lap of the loop in which a chain ends, from a message up to its recurrence.
-   * The lap begins with the message that best explains the loop: one between nodes, if possible a
-   * forwarded one. Unless the run was aborted, the payload must keep recurring too, because a long
-   * conversation can also make progress.
+   * Unless the run was aborted, the payload must keep recurring too, because a long conversation
+   * can also make progress.
    */
   private static Optional<List<Message>> lap(List<Message> chain, RecordQueries run) {
     Map<String, Long> counts =
@@ -109,59 +112,62 @@ final class Storm {
     if (!recurs && !run.record().isRunaway()) {
       return Optional.empty();
     }
-    List<String> kinds =
-        chain.stream()
-            .map(one ->
-                (recurs ? linkAndPayload(one) : one.link() + one.type())
-                    + run.placeOf(one).orElse(""))
-            .toList();
-    // The chain may end in a handler's own loop of service calls, inside a loop between nodes. That
-    // outer loop is still running if less than one of its laps has passed.
-    int end = chain.size() - 1;
-    int last =
-        IntStream.rangeClosed(0, end)
-            .filter(index -> chain.get(index).isBetweenNodes())
-            .max()
-            .stream()
-            .filter(index ->
-                previous(kinds, index) >= 0 && end - index < index - previous(kinds, index))
-            .findFirst()
-            .orElse(end);
-    if (previous(kinds, last) < 0) {
+    // Between two hops, a handler may call a service several times from one line. Those calls are
+    // numbered, so that they do not count as a loop of their own.
+    boolean hasHops =
+        chain.reversed().stream().limit(RECENT_MESSAGES).filter(Message::isBetweenNodes).count()
+            > 1;
+    List<String> kinds = new ArrayList<>();
+    int sinceHop = 0;
+    for (Message one : chain) {
+      sinceHop = hasHops && !one.isBetweenNodes() ? sinceHop + 1 : 0;
+      String content = recurs ? linkAndPayload(one) : one.link() + one.type();
+      kinds.add(sinceHop + " " + content + run.placeOf(one).orElse(""));
+    }
+    int last = chain.size() - 1;
+    int previous = kinds.subList(0, last).lastIndexOf(kinds.get(last));
+    if (previous < 0) {
       return Optional.empty();
     }
     int first =
-        IntStream.range(previous(kinds, last), last)
-            .mapToObj(index -> kinds.indexOf(kinds.get(index)))
-            .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index)
-            .min(
-                Comparator.comparing((Integer index) -> !chain.get(index).isBetweenNodes())
-                    .thenComparing(index -> chain.get(index).isReply())
-                    .thenComparing(index -> chain.get(index + 1).isReply())
-                    .thenComparing(index -> index))
-            .orElseThrow();
+        mostRelevant(
+            chain,
+            IntStream.range(previous, last)
+                .map(index -> kinds.indexOf(kinds.get(index)))
+                .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index));
     int length = 1 + kinds.subList(first + 1, kinds.size()).indexOf(kinds.get(first));
     return Optional.of(chain.subList(first, first + length + 1));
   }
 
-  /** Returns the index at which an element occurred last before a given index, or -1. */
-  private static int previous(List<String> kinds, int index) {
-    return kinds.subList(0, index).lastIndexOf(kinds.get(index));
+  /**
+   * Returns the index of the message that best explains a loop. It prefers a message between nodes,
+   * a request to a reply, and a forwarded request to a call whose reply continues the chain.
+   */
+  private static int mostRelevant(List<Message> chain, IntStream indexes) {
+    return indexes
+        .boxed()
+        .min(
+            Comparator.comparing((Integer index) -> !chain.get(index).isBetweenNodes())
+                .thenComparing(index -> chain.get(index).isReply())
+                .thenComparing(index -> chain.get(index + 1).isReply())
+                .thenComparing(index -> index))
+        .orElseThrow();
   }
 
   private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
-    Message first = lap.getFirst();
+    Message named = lap.get(mostRelevant(lap, IntStream.range(0, lap.size() - 1)));
     String sentence =
         format(
             "%s%s. After a lap of %s, the loop began again, in a chain of %s%,d messages.",
-            heading(countOfType(first.type(), run), first, run),
-            first.request().map(one -> ", in reply to " + one.text()).orElse(""),
+            heading(countOfType(named.type(), run), named, run),
+            named.request().map(one -> ", in reply to " + one.text()).orElse(""),
             count(lap.size() - 1, "message"),
             run.record().isRunaway() ? "at least " : "",
             chain.size());
-    List<Message> before = chain.subList(0, chain.indexOf(first));
+    List<Message> before = chain.subList(0, chain.indexOf(lap.getFirst()));
     List<Event> events =
         Stream.of(
+                Stream.of(named),
                 lap.stream().limit(lap.size() - 1),
                 before.stream().limit(1),
                 before.reversed().stream().limit(2))

@@ -264,7 +264,7 @@ public final class PlanFile {
     }
   }
 
-  /** Precedes the mapper, which would report a mistyped key only as a missing one. */
+  /** Rejects unknown keys. The mapper would report a mistyped key only as a missing one. */
   private static void requireKnownKeys(JsonNode json) {
     requireKeys("", json, keys(Content.class, Stream.empty()));
     Stream<String> parameters =

@@ -175,7 +175,7 @@ final class FactsTest {
     repeat(1);
     assertThat(scenes.warnings())
         .containsExactly(
-            "Message storm of 120 gossip messages: n0 sent “gossip 7” to n1 at 0 s, and 119 more times. In 120 of 120 cases, n1 received it.");
+            "Message storm of 120 gossip messages: n0 sent “gossip 7” to n1 at 0 s, and 119 more times.");
   }
 
   @Test
@@ -327,7 +327,7 @@ final class FactsTest {
     for (int i = 0; i < 120; i++) {
       sent(i, "n" + i % 3, "n3", "{'type':'gossip','message':7}");
     }
-    assertThat(scenes.warnings().getFirst()).endsWith("n1 and n2 sent the same body.");
+    assertThat(scenes.warnings().getFirst()).endsWith("n1 and n2 sent the same gossip message.");
   }
 
   @Test

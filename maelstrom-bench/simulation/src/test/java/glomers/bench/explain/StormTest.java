@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Scenes;
 import glomers.bench.network.TracedMessage.Fate;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,17 +82,45 @@ final class StormTest {
     assertThat(scenes.screen()).contains("Message storm of 40 add messages: n0 sent “add 2” to n1");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 8})
+  void a_loop_is_named_by_a_message_between_nodes_even_if_no_link_is_used_twice(int calls) {
+    List<String> route = List.of("n0", "n1", "n2", "n0", "n3", "n4", "n0", "n5", "n6", "n0");
+    for (int hop = 0; hop < route.size(); hop++) {
+      for (int call = 0; call < calls; call++) {
+        call(route.get(hop), "seq-kv", "read", 28);
+      }
+      if (hop + 1 < route.size()) {
+        request(route.get(hop), route.get(hop + 1), "add", FORWARDING_LINE);
+      }
+    }
+
+    assertThat(scenes.screen())
+        .containsSubsequence(
+            "Message storm of 9 add messages", "--> node.py:24", "--> node.py:28", "hint");
+  }
+
+  @Test
+  void a_retry_that_also_calls_a_peer_gets_no_hint_about_forwarding() {
+    for (int attempt = 0; attempt < 40; attempt++) {
+      call("n0", "n1", "lookup", 20);
+      call("n0", "seq-kv", "cas", 28);
+    }
+
+    assertThat(scenes.screen()).contains("After a lap of 4 messages").doesNotContain("hint");
+  }
+
   @Test
   void a_loop_of_service_calls_is_not_attributed_to_the_messages_before_it() {
     for (int hop = 0; hop < 100; hop++) {
       request("n" + hop % 2, "n" + (hop + 1) % 2, "add", FORWARDING_LINE);
     }
-    for (int call = 0; call < 40; call++) {
+    for (int call = 0; call < 60; call++) {
       call("n0", "seq-kv", "cas", 28);
     }
 
     assertThat(scenes.screen())
-        .contains("Message storm of 40 cas messages", "After a lap of 2 messages")
+        .contains("Message storm of 60 cas messages", "After a lap of 2 messages")
         .doesNotContain("forward what they have already seen");
   }
 
@@ -157,6 +186,18 @@ final class StormTest {
     assertThat(scenes.screen())
         .containsSubsequence(
             "In 30 of 30 cases, n1 replied share_ok.", "--> node.py:49", "--> node.py:40");
+  }
+
+  @Test
+  void an_acknowledgement_without_an_id_is_not_called_a_missing_reply() {
+    for (int copy = 0; copy < 30; copy++) {
+      copy(Fate.DELIVERED);
+      sent("n1", "n0", Fate.DELIVERED, "'type':'seen','count':" + count);
+    }
+
+    assertThat(scenes.screen())
+        .contains("and 29 more times.\n")
+        .doesNotContain("not reply", "no reply");
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class OwnCode {
               "(^|/)(vendor|_deps|include/c\\+\\+)/",
               "^(/rustc|/rust/deps|library)/|/(rustc-\\d[^/]*|rustlib)/|cargo/(registry|git)/",
               "/(lib(64)?/(python[^/]*|ruby)|site-packages)/",
-              "^node:|/node_modules/([^/]+/)?",
+              "^(node|https?):|/node_modules/([^/]+/)?",
               "/(python/lockstep|maelstrom-bench-\\d[^/]*/javascript)/",
               // Python and JavaScript give generated code a name in angle brackets.
               "(^|, )<"));
@@ -29,12 +29,18 @@ public final class OwnCode {
   private static final Pattern GO_DEPENDENCY =
       Pattern.compile("^/usr/(lib|share)/go|(^|/)vendor/[^/]+\\.[a-z]+/|@v\\d+\\.\\d+\\.\\d[^/]*/");
 
-  /** The import paths of Go's standard library. Only the first list has packages below it. */
+  /** The import paths of Go's standard library. */
   private static final String GO_STANDARD_PACKAGE =
-      "(?:archive|compress|container|crypto|database|debug|embed|encoding|go|hash|html|image|index|internal|io"
-          + "|log|math|mime|net|os|path|reflect|regexp|runtime|sync|syscall|testing|text|time|unicode)(?:/.+)?"
-          + "|bufio|bytes|cmp|context|errors|expvar|flag|fmt|iter|maps|plugin"
-          + "|slices|sort|strconv|strings|structs|unique|unsafe|uuid|weak";
+      // These packages and folders have further packages below them.
+      "(?:compress|container|crypto|database/sql|debug|embed|encoding|go|hash|html|image|internal|io|log"
+          + "|math|mime|net|os|path|reflect|regexp|runtime|sync|syscall|testing|text|time|unicode)(?:/.+)?"
+          // These have none.
+          + "|archive/tar|archive/zip|bufio|bytes|cmp|context|errors|expvar|flag|fmt|index/suffixarray|iter"
+          + "|maps|plugin|slices|sort|strconv|strings|structs|unique|unsafe|uuid|weak";
+
+  /** The standard packages whose iterators and other closures end up in the functions of nodes. */
+  private static final String GO_PACKAGE_WITH_CLOSURES =
+      "bytes|context|iter|maps|reflect|regexp|slices|sort|strings|sync|time";
 
   /**
    * The groups are the toolchain's source folder, which {@code -trimpath} removes, and the package.
@@ -67,9 +73,11 @@ public final class OwnCode {
     return !isInside(LIBRARY, file, program);
   }
 
-  /** Checks a frame of a Go program whose path is unknown. */
+  /**
+   * Checks a frame of a Go program whose path is unknown. The bench usually runs in its project.
+   */
   public static boolean contains(Origin.Frame frame) {
-    return contains(frame, "");
+    return contains(frame, System.getProperty("user.dir", ""));
   }
 
   /** Checks a frame of a Go program, which may also be in assembly or in a generated wrapper. */
@@ -83,7 +91,10 @@ public final class OwnCode {
         && !isInGoToolchain(frame);
   }
 
-  /** Ignores the folders that hold the program too, because those are above its project. */
+  /**
+   * Returns whether a file is in a folder that matches a pattern. A folder that also contains the
+   * program is above the project, and does not count.
+   */
   private static boolean isInside(Pattern folders, String file, String program) {
     Matcher folder = folders.matcher(file);
     for (int from = 0; folder.find(from); from = folder.start() + 1) {
@@ -106,8 +117,8 @@ public final class OwnCode {
     if (file.group(1) != null && new File(frame.file()).exists()) {
       return new File(file.group(1), "runtime/proc.go").exists();
     }
-    // The standard closures that nodes use are in top-level packages, such as maps and sync.
     return GO_STANDARD_FUNCTION.matcher(frame.function()).matches()
-        || !file.group(2).contains("/") && GO_INLINED_CLOSURE.matcher(frame.function()).matches();
+        || file.group(2).matches(GO_PACKAGE_WITH_CLOSURES)
+            && GO_INLINED_CLOSURE.matcher(frame.function()).matches();
   }
 }

@@ -204,6 +204,36 @@ final class ExceptionFinderTest {
         .isEqualTo("panic: full at append.go:7");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "main.main.Generate.func2, /elsewhere/src/go/main.go",
+    "main.main.Generate.func2, /elsewhere/src/unique/main.go",
+    "main.main.(*Log).Append.func2, /elsewhere/src/log/main.go",
+    "main.main.func1, /elsewhere/src/sync/main.go",
+    "main.main.Generate.func2, database/main.go",
+    "database/store.Put, database/store/main.go",
+    "go.example.com/nodes/internal/store.Put, /elsewhere/src/internal/store/main.go"
+  })
+  void a_go_binary_from_elsewhere_may_have_a_folder_like_a_standard_one(
+      String function, String file) {
+    assertThat(
+            firstIn(
+                "panic: full\n\ngoroutine 1 [running]:\n" + function + "()\n\t" + file + ":7\n"))
+        .isEqualTo("panic: full at main.go:7");
+  }
+
+  @Test
+  void a_module_that_deno_has_downloaded_is_skipped() {
+    assertThat(
+            firstIn(
+                """
+                TypeError: bad key
+                    at check (https://example.com/keys@v1.2.0/mod.ts:10:9)
+                    at file:///app/node.ts:5:1
+                """))
+        .isEqualTo("TypeError: bad key at node.ts:5");
+  }
+
   @Test
   void a_go_toolchain_is_recognized_in_any_folder(@TempDir Path toolchain) throws IOException {
     Files.createFile(Files.createDirectories(toolchain.resolve("src/runtime")).resolve("proc.go"));

@@ -37,7 +37,7 @@ func lockstepOwnLine(function funcInfo, address uintptr) lockstepLine {
 func lockstepIsOwn(function, file string) bool {
 	thisFile := lockstepFileAt(abi.FuncPCABIInternal(lockstepIsOwn))
 	standardLibrary := thisFile[:len(thisFile)-len("runtime/lockstep_stacks.go")]
-	// The folders that hold the main function too are above the project, so their names mean nothing.
+	// A folder that also contains the main function is above the project, and marks no dependency.
 	below, mainFile := file, lockstepFileAt(abi.FuncPCABIInternal(main_main))
 	for end := 0; end < len(file) && end < len(mainFile) && file[end] == mainFile[end]; end++ {
 		if file[end] == '/' {
