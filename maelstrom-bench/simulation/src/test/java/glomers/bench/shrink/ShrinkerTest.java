@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 final class ShrinkerTest {
 
@@ -482,5 +483,27 @@ final class ShrinkerTest {
                     List.of()))
             .plan();
     assertThat(plan.faults()).isEmpty();
+  }
+
+  @Test
+  void a_run_that_maelstrom_cannot_check_is_not_called_failing() {
+    Consumer<SmallNode> inventsElements =
+        node ->
+            node.on(
+                "txn",
+                request -> {
+                  JsonNode steps = request.get("txn").deepCopy();
+                  steps
+                      .valueStream()
+                      .filter(step -> step.get(0).asString().equals("r"))
+                      .forEach(read -> ((ArrayNode) read).set(2, Json.array().add(-1)));
+                  request.reply("txn", steps);
+                });
+    String options = "--rules maelstrom --consistency-models read-uncommitted";
+    Shrunk shrunk =
+        Runs.shrink(BuggyNodes.test("txn-list-append", 1, options, inventsElements)).orElseThrow();
+
+    assertThat(shrunk.run().verdict().validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(shrunk.headline()).startsWith("Smallest run without a verdict: 1 node");
   }
 }
