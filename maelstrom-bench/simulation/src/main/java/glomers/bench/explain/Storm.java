@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Describes a message storm by its {@link Growth}, its loop or its {@link Repetition}. */
+/** Describes a message storm by its {@link Growth}, its loop or its {@link RepeatedMessage}. */
 final class Storm {
 
   /** The minimum messages per operation for a storm, which is the limit of challenge 3d. */
@@ -56,7 +56,7 @@ final class Storm {
         .filter(_ -> run.record().isRunaway())
         .flatMap(Growth::find)
         .or(() -> loop(run))
-        .or(() -> Repetition.find(run));
+        .or(() -> RepeatedMessage.find(run));
   }
 
   /**

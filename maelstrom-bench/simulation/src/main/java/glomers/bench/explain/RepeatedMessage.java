@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Describes a message that a storm keeps repeating, and what happened to most of its copies. */
-final class Repetition {
+final class RepeatedMessage {
 
   private static final int MIN_REPEATS = 20;
   private static final int MAX_NAMED_NODES = 4;
@@ -34,7 +34,7 @@ final class Repetition {
   /** A type that has fewer than one in this many messages does not make up the storm. */
   private static final int MIN_SHARE = 10;
 
-  private Repetition() {}
+  private RepeatedMessage() {}
 
   /** Finds a frequent type of message, and its payload that was repeated most on one link. */
   static Optional<Explanation> find(RecordQueries run) {
@@ -52,7 +52,7 @@ final class Repetition {
                 Comparator.comparing((List<Message> group) -> -byType.get(group.getFirst().type()))
                     .thenComparing(group -> -group.size()))
             .toList();
-    long rapid = groups.stream().filter(Repetition::areRapid).mapToLong(List::size).sum();
+    long rapid = groups.stream().filter(RepeatedMessage::areRapid).mapToLong(List::size).sum();
     if (!run.record().isRunaway() && 2 * rapid < messages.size()) {
       return Optional.empty();
     }
