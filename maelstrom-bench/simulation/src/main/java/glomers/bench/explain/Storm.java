@@ -155,12 +155,13 @@ final class Storm {
   }
 
   private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
-    Message named = lap.get(mostRelevant(lap, IntStream.range(0, lap.size() - 1)));
+    int index = mostRelevant(lap, IntStream.range(0, lap.size() - 1));
+    Message named = lap.get(index);
     String sentence =
         format(
             "%s%s. After a lap of %s, the loop began again, in a chain of %s%,d messages.",
             heading(countOfType(named.type(), run), named, run),
-            named.request().map(one -> ", in reply to " + one.text()).orElse(""),
+            reaction(lap.get(index + 1)),
             count(lap.size() - 1, "message"),
             run.record().isRunaway() ? "at least " : "",
             chain.size());
@@ -179,6 +180,16 @@ final class Storm {
             .toList();
     return new Explanation(Topic.LOOP, sentence, events)
         .showing(lap.getLast().event("the loop begins again"));
+  }
+
+  /** Describes the next message of a lap in a clause, unless it merely calls a service. */
+  private static String reaction(Message next) {
+    if (next.request().isPresent()) {
+      return format(", and %s replied %s", next.src(), next.text());
+    }
+    return next.isBetweenNodes()
+        ? format(", and %s then sent %s to %s", next.src(), next.text(), next.dest())
+        : "";
   }
 
   /** Names a storm and one of its messages. A full journal has recorded only the beginning. */

@@ -208,7 +208,7 @@ final class FactsTest {
     }
     assertThat(scenes.warnings().getFirst())
         .contains(
-            "n0 sent “gossip 7” to n1 at 0 s. After a lap of 3 messages, the loop began again",
+            "n0 sent “gossip 7” to n1 at 0 s, and n1 then sent “gossip 7” to n2. After a lap of 3 messages, the loop began again",
             "chain of 120 messages");
   }
 

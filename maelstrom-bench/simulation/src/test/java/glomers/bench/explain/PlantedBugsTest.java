@@ -366,7 +366,7 @@ public final class PlantedBugsTest {
                   node.on("share", share -> sendToOthers(node, share.get("message")));
                 })
             .says(
-                "n1 sent “share 0” to n0 at 0 s. After a lap of 2 messages",
+                "n1 sent “share 0” to n0 at 0 s, and n0 then sent “share 0” to n1",
                 "n0 → n1  share 0",
                 "the loop begins again",
                 "forward what they have already seen"),
@@ -409,7 +409,7 @@ public final class PlantedBugsTest {
                         (message, found) -> swap(node, "seq-kv", message, found, true)))
             .says(
                 "n1 sent “cas key=sum from=0 to=3” to seq-kv",
-                "→ error 22: current value 3 is not 0",
+                "seq-kv replied “error 22: current value 3 is not 0”",
                 "the loop began again"));
   }
 

@@ -120,12 +120,15 @@ final class StormTest {
     }
 
     assertThat(scenes.screen())
-        .contains("Message storm of 60 cas messages", "After a lap of 2 messages")
+        .contains(
+            "Message storm of 60 cas messages",
+            "and seq-kv replied “cas_ok”",
+            "After a lap of 2 messages")
         .doesNotContain("forward what they have already seen");
   }
 
   @Test
-  void a_loop_of_replies_says_what_they_reply_to() {
+  void a_loop_of_replies_says_that_a_reply_is_answered() {
     for (int hop = 0; hop < 40; hop++) {
       String ids = "'msg_id':" + hop + (hop == 0 ? "" : ",'in_reply_to':" + (hop - 1));
       sent(
@@ -135,7 +138,7 @@ final class StormTest {
           "'type':'" + (hop == 0 ? "ping" : "pong") + "'," + ids);
     }
 
-    assertThat(scenes.screen()).contains("n1 sent “pong” to n0 at 0.001 s, in reply to “ping”.");
+    assertThat(scenes.screen()).contains("n1 sent “pong” to n0 at 0.001 s, and n0 replied “pong”.");
   }
 
   @Test
