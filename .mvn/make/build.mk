@@ -4,15 +4,15 @@
 
 # Rejects a wrong value on the command line before anything is built. A scenario checks STEP and MAELSTROM itself, and the bench
 # checks FILE and ARGS.
-is-given = $(filter command,$(origin $(1)))
-assignment-of = $(if $(call is-given,$(1)),$(call quoted,$(1)=$(strip $($(1)))))
+assignment-of = $(if $(filter command,$(origin $(1))),$(call quoted,$(1)=$(strip $($(1)))))
 reject-step = @echo "Each module has its own steps. Name a scenario: make 3c STEP=flood" >&2; exit 2
 valid-variables:
 	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
 	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
+# Without a JDK, the script says how to install one, and fails.
 need-jdk: valid-variables
-	@sh .mvn/scripts/need-jdk.sh
+	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac)
 
 # Runs Maven, and prints only its progress, its errors and the compiler's warnings.
 build-with = @$(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh

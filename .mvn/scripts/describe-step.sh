@@ -5,11 +5,8 @@
 # also passes. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
 
 awk -v module="$1" -v step="$2" -v simpler="$3" '
-/^\| step \|/ { in_table = 1 }
-/^$/ { in_table = 0 }
-
 # A row starts with: | [`name`](source) |
-in_table && /^\| \[`/ {
+/^\| \[`/ {
   split($0, fields, /[`()]/)
   name = fields[2]
   source[name] = module "/" fields[4]
