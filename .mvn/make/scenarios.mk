@@ -6,7 +6,7 @@
 # Maelstrom on the PATH, and the bench. A scenario that simulates, kills or pauses nodes needs the bench, because Maelstrom's
 # releases cannot do that. A target that is not a scenario, such as all, needs the bench if any scenario does.
 INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maelstrom))
-argument-words = $(subst =, ,$(subst $(comma), ,$(ARGS)))
+argument-words = $(subst =, ,$(subst $(comma), ,$(tool-args)))
 needs-bench = $(filter --simulate kill pause,$(argument-words))$(if $(filter $@,$(SCENARIOS)),$(call has-disk,$@),$(DISK))
 HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
 on-bench = $(findstring $(notdir $(BENCH)),$(HARNESS))
@@ -28,27 +28,35 @@ has-disk = $(and $(DISK),$(filter $(STORING),$(call module-of,$(1))))
 kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
 	$(if $(on-bench),--max-down all)
 with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $(call kills,$(1))
-data-option = --data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S)
+data-option = $(and $(has-disk),$(if $(filter --data,$(node-args)),,--data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S)))
 
-# STEP selects an earlier solution. The scenario's node options apply only to the final solution.
+# ARGS has options for the test tool and, after `--`, for the node. The pattern skips quoted values, which may contain `--` too.
+shell-text := ([^'"\\]|\\.|'[^']*'|"([^"\\]|\\.)*")*
+cut-at-dashes = sed -E -e :again -e $(call quoted,s/^($(shell-text)) -- .*/\1 /) -e 't again'
+tool-args = $(if $(filter --,$(ARGS)),$(shell printf ' %s \n' $(call quoted,$(strip $(ARGS))) | $(cut-at-dashes)),$(ARGS))
+node-args = $(wordlist $(words $(tool-args) -- first),$(words $(ARGS)),$(ARGS))
+has-other-program = $(filter --bin --bin=%,$(tool-args))
+
+# STEP selects a solution, and may be followed by its options. A --step in ARGS overrides it.
 STEP :=
-
-has-other-program = $(filter --bin --bin=%,$(ARGS))
 selects-our-step = $(if $(has-other-program),,$(STEP))
+step-in-args = $(lastword $(patsubst --step=%,%,$(filter --step=%,$(subst --step ,--step=,$(subst ',,$(subst ",,$(node-args)))))))
 
-# Returns the step that a scenario runs, given its target. The command names even the default step, because reports and the list
-# of runs read the step from the command. It names none if ARGS chooses the program or its options.
-default-step = $(if $(has-other-program)$(filter --,$(ARGS)),,$(shell sh .mvn/scripts/steps.sh default $(call module-of,$(1))))
-step-option = $(if $(STEP),--step $(STEP),$(addprefix --step ,$(call default-step,$(1))))
-
-# These two functions take a scenario's target, and then its flags or its node options.
+# These functions take a scenario's target first. The command names even the default step, because reports read it there.
+default-step = $(if $(has-other-program),,$(shell sh .mvn/scripts/steps.sh default '$(call module-of,$(1))' $(2)))
+step-of = $(or $(step-in-args),$(firstword $(STEP)),$(call default-step,$(1)))
 test-flags = $(call with-time-limit,$(if $(call has-disk,$(1)),$(call with-kills,$(2)),$(2)))
-node-options = $(strip $(step-option) $(if $(STEP),,$(2)) $(if $(call has-disk,$(1)),$(call data-option,$(1))))
 
-# Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options. ARGS appends
-# options for the test tool, for example ARGS='--simulate --seed 7'.
-after-dashes = $(if $(1),-- $(1))
-arguments = $(strip $(call test-flags,$(1),$(2)) --bin $(3) $(ARGS) $(call after-dashes,$(call node-options,$(1),$(4))))
+# A scenario's node options tune only the default step. Another program gets them unless ARGS gives it arguments of its own.
+tuning = $(if $(and $(has-other-program),$(node-args)),,$(and $(2),$(filter =$(step-of),=$(call default-step,$(1),$(2))),$(2)))
+node-options = $(if $(step-in-args),,$(addprefix --step ,$(step-of))) $(tuning) $(data-option) $(wordlist 2,$(words $(STEP)),$(STEP))
+
+# The user's options come last, so that they win. An operand, such as a script for the interpreter that --bin names, stays first.
+with-node-args = $(if $(filter --%,$(firstword $(node-args))),$(1) $(node-args),$(node-args) $(1))
+
+# Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options.
+after-dashes = $(if $(strip $(1)),-- $(1))
+arguments = $(strip $(test-flags) --bin $(3) $(tool-args) $(call after-dashes,$(call with-node-args,$(call node-options,$(1),$(4)))))
 
 # ---- The limits of a test
 
@@ -96,7 +104,7 @@ endef
 need-step = $(if $(selects-our-step),@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP))))
 
 # Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
-describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(or $(STEP),$(call default-step,$@))) \
+describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(call step-of,$@)) \
 	'$(if $(call has-disk,$@),,$(call simpler-step-of,$@))'
 describe-program = $(if $(has-other-program),echo the program that --bin names in ARGS,$(describe-step))
 

@@ -10,18 +10,29 @@ import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import glomers.bench.terminal.CommandText;
 import glomers.broadcast.BroadcastProgram;
+import glomers.core.message.EchoVerbs;
+import glomers.core.node.NodeProgram;
+import glomers.core.runtime.Nodes;
+import glomers.core.runtime.Step;
+import glomers.echo.EchoNode;
 import glomers.echo.EchoProgram;
 import glomers.kafka.KafkaProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests what the Makefile builds and runs for a scenario. Stubs replace Maven, Maelstrom and the
@@ -36,6 +47,15 @@ final class ScenarioTargetsTest {
   private static final String BENCH = "maelstrom-bench/target/maelstrom-bench.jar";
   private static final String LIMITS_OF_3D =
       "--messages-per-operation 30 --median-millis 400 --max-millis 600";
+
+  /** Replies as the broadcast program does, without the time that a JVM takes to start. */
+  private static final String FAST_BROADCAST =
+      """
+      case $2 in
+        '?') echo "unknown step '?'; known: star, hub" ;;
+        *) echo 'unknown option --probe; known: --step, --round-millis' ;;
+      esac\
+      """;
 
   private Repository clone;
 
@@ -55,7 +75,7 @@ final class ScenarioTargetsTest {
     Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
     clone.write(SOLUTION, "");
     for (String tool :
-        "sh awk cat date echo find grep head mkdir printf readlink sed touch".split(" ")) {
+        "sh awk cat cut date echo find grep head mkdir printf readlink sed touch tr".split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
     for (String program : List.of("git", "gnuplot", "dot")) {
@@ -80,16 +100,28 @@ final class ScenarioTargetsTest {
 
   /** Puts a script that starts a real solution in the place of its module's jar. */
   private void install(String module, Class<?> program) throws IOException {
+    List<String> classPath = List.of("-cp", System.getProperty("java.class.path"));
+    String java = ShellWords.quote(CommandText.JAVA) + " $GLOMERS_JVM_OPTIONS ";
+    String command = java + ShellWords.join(classPath) + " " + ShellWords.quote(program.getName());
+    install(module, "Nodes.run(commandLine, program);", "exec " + command + " \"$@\"");
+  }
+
+  /** Installs a module's jar, which runs a shell command, and the source of its main class. */
+  private void install(String module, String source, String command) {
+    clone.write(module + "/src/main/java/own/Main.java", source);
     clone.writeExecutable(
         module + "/target/" + module + ".jar",
-        "#!/bin/sh\nexec "
-            + ShellWords.join(
-                List.of(
-                    CommandText.JAVA,
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    program.getName()))
-            + " \"$@\"\n");
+        "#!/bin/sh\nmain_class='own.Main'\n" + command + "\n");
+  }
+
+  /** Returns the test tool's command in the output of a dry run, without the date of a folder. */
+  private String command(String arguments, String... more) throws IOException {
+    return make("--dry-run " + arguments, more)
+        .lines()
+        .filter(line -> line.matches("\\S*maelstrom\\S* (test|3[bd]) .*|.*\\*\\*\\*.*"))
+        .map(line -> line.replaceAll("glomers/[\\w-]+-\\d{8}T\\d{6}", "DATA").strip())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Installs a bench that prints its arguments, and exits with the given status. */
@@ -247,12 +279,192 @@ final class ScenarioTargetsTest {
     assertThat(make(arguments)).contains(end + "\n" + MAELSTROM_RAN);
   }
 
+  /** The program that a scenario tests. */
+  private enum Program {
+    OURS,
+    BIN,
+    FILE
+  }
+
+  private record Variables(
+      String target, String tool, Program program, String step, boolean hasDisk, String options) {
+
+    String[] words() {
+      return new String[] {
+        "MAELSTROM=" + tool,
+        "FILE=" + (program == Program.FILE ? "My.java" : ""),
+        "STEP=" + step,
+        "DISK=" + (hasDisk ? "1" : ""),
+        "ARGS=--rate 7"
+            + (program == Program.BIN ? " --bin mine" : "")
+            + (options.isEmpty() ? "" : " -- " + options)
+      };
+    }
+
+    /** Returns what the node must receive, in this order. */
+    String nodeOptions() {
+      String name = step.isEmpty() && program == Program.OURS ? "hub" : step;
+      boolean isTunable =
+          switch (program) {
+            case OURS -> name.equals("hub");
+            case BIN -> step.isEmpty() && options.isEmpty();
+            case FILE -> false;
+          };
+      return (name.isEmpty() ? "" : " --step " + name)
+          + (isTunable && target.equals("3d") ? " --round-millis 0" : "")
+          + (hasDisk ? " --data DATA" : "")
+          + (options.isEmpty() ? "" : " " + options);
+    }
+  }
+
+  static List<Variables> combinations() {
+    List<Variables> all = new ArrayList<>();
+    for (String target : List.of("3b", "3d")) {
+      for (String tool : List.of("", "bin/maelstrom", BENCH)) {
+        for (Program program : Program.values()) {
+          for (String step : List.of("", "hub", "star")) {
+            for (boolean hasDisk : List.of(false, true)) {
+              for (String options : List.of("", "--round-millis 9")) {
+                all.add(new Variables(target, tool, program, step, hasDisk, options));
+              }
+            }
+          }
+        }
+      }
+    }
+    return all;
+  }
+
+  @ParameterizedTest
+  @MethodSource("combinations")
+  void the_variables_combine(Variables given) throws IOException {
+    install("broadcast", "Nodes.run(commandLine, steps);", FAST_BROADCAST);
+
+    String command = command(given.target, given.words());
+
+    if (given.program == Program.FILE && (given.hasDisk || !given.step.isEmpty())) {
+      assertThat(command).contains("STEP and DISK apply to our solutions");
+      return;
+    }
+    String defaultTool = given.hasDisk || given.program == Program.FILE ? BENCH : "bin/maelstrom";
+    assertThat(command.split(" ")[0]).endsWith(given.tool.isEmpty() ? defaultTool : given.tool);
+    assertThat(command.contains("--nemesis kill")).isEqualTo(given.hasDisk);
+    assertThat(command)
+        .endsWith(
+            " --rate 7"
+                + (given.program == Program.BIN ? " --bin mine" : "")
+                + (given.nodeOptions().isEmpty() ? "" : " --" + given.nodeOptions()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          STEP=hub                  |                                 | -- --step hub --round-millis 0
+          STEP=hub --round-millis 9 |                                 | -- --step hub --round-millis 0 --round-millis 9
+          STEP=star --a 1           | -- --a 2                        | -- --step star --a 1 --a 2
+          STEP=                     | --                              | -- --step hub --round-millis 0
+          STEP=                     | --rate 7 --                     | --rate 7 -- --step hub --round-millis 0
+          STEP=                     | -- --a 1 -- b                   | -- --step hub --round-millis 0 --a 1 -- b
+          STEP=                     | -- --step star                  | -- --step star
+          STEP=star                 | -- --step 'hub'                 | -- --round-millis 0 --step 'hub'
+          STEP=hub                  | -- --step hub --step star       | -- --step hub --step star
+          STEP=                     | -- --step-millis 1              | -- --step hub --round-millis 0 --step-millis 1
+          STEP=star                 | -- --bin x --simulate           | -- --step star --bin x --simulate
+          STEP=star                 | --a 'b -- c'                    | --a 'b -- c' -- --step star
+          STEP=star                 | --a "b's -- \\"" -- --c 'd -- e' | --a "b's -- \\"" -- --step star --c 'd -- e'
+          STEP=star                 | -- --a b,c --d (e)%             | -- --step star --a b,c --d (e)%
+          DISK=1                    | -- --data mine                  | -- --step hub --round-millis 0 --data mine
+          DISK=1                    | --bin python3 -- -u node.py     | --bin python3 -- -u node.py --data DATA
+          STEP=                     | --bin node -- --jitless node.js | --bin node -- --jitless node.js
+          """)
+  void the_node_gets_the_arguments_after_the_first_unquoted_dashes(
+      String variable, String arguments, String end) throws IOException {
+    install("broadcast", "Nodes.run(commandLine, steps);", FAST_BROADCAST);
+    assertThat(command("3d", variable, "ARGS=" + Objects.toString(arguments, "")))
+        .endsWith("broadcast.jar " + end);
+  }
+
   @Test
-  void a_program_without_help_does_not_read_the_input_of_make() throws IOException {
-    clone.writeExecutable("echo/target/echo.jar", "#!/bin/sh\n[ -p /dev/stdin ] && touch waited\n");
+  void the_list_of_all_scenarios_has_the_node_options_of_args() throws IOException {
+    install("broadcast", BroadcastProgram.class);
+    make("list", "ARGS=-- --max-memory-mib 50");
+    assertThat(clone.root().resolve("target/scenarios.txt"))
+        .content()
+        .contains(
+            "broadcast.jar -- --step hub --round-millis 500 --max-memory-mib 50 | --messages");
+  }
+
+  @Test
+  void the_heading_names_the_step_that_runs() throws IOException {
+    install("broadcast", BroadcastProgram.class);
+    assertThat(make("3b STEP=flood", "ARGS=-- --step star")).contains(": step star\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b", "3d", "3d STEP=own", "list", "all", "simulate"})
+  void a_program_that_does_not_use_the_launcher_of_core_is_not_started(String arguments)
+      throws IOException {
+    installBench(0);
+    install("broadcast", "// Nodes.run(commandLine, steps);", "touch started");
+    assertThat(make(arguments)).doesNotContain("Error", "--step hub");
+    assertThat(clone.root().resolve("started")).doesNotExist();
+  }
+
+  /** Has steps of its own, and a thread that never ends. Its default step has no options. */
+  public static final class ProgramWithThread {
+    public static void main(String[] commandLine) {
+      Executors.newSingleThreadScheduledExecutor()
+          .scheduleAtFixedRate(() -> System.err.println("tick"), 0, 1, TimeUnit.MILLISECONDS);
+      var echo = NodeProgram.of(EchoVerbs.Request.class, EchoNode::new);
+      Nodes.run(commandLine, new Step("first", echo), new Step("mine", echo).formerly("old"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3d, mine", "3d STEP=mine, mine", "3d STEP=first, first", "3d STEP=old, old"})
+  void a_readers_own_steps_are_named_and_get_no_options_that_they_reject(
+      String arguments, String step) throws IOException {
+    install("broadcast", ProgramWithThread.class);
+    assertThat(make(arguments))
+        .contains("does not accept the scenario's options")
+        .contains("broadcast.jar -- --step " + step + "\n" + MAELSTROM_RAN);
+  }
+
+  /** Never reaches the launcher. */
+  public static final class BlockedProgram {
+    public static void main(String[] commandLine) throws InterruptedException {
+      new CountDownLatch(1).await();
+    }
+  }
+
+  @Test
+  void a_program_that_blocks_is_listed_without_a_step() throws IOException {
+    install("g-counter", BlockedProgram.class);
+    make("list");
+    assertThat(clone.root().resolve("target/scenarios.txt")).content().contains("g-counter.jar\n");
+  }
+
+  @Test
+  void a_program_does_not_read_the_input_of_make() throws IOException {
+    install("echo", "Nodes.run(commandLine, program);", "[ -p /dev/stdin ] && touch waited");
     assertThat(make("1")).contains(MAELSTROM_RAN);
     assertThat(make("1 STEP=own")).contains(MAELSTROM_RAN);
     assertThat(clone.root().resolve("waited")).doesNotExist();
+  }
+
+  @Test
+  void the_tests_of_one_module_are_announced_and_only_surefire_logs_its_progress()
+      throws IOException {
+    clone.write("broadcast/src/test/java/NodeTest.java", "");
+    clone.link("bin/paste", assumeInstalled("paste"));
+    clone.writeExecutable("bin/mvn", "#!/bin/sh\necho \"mvn ran: $*\"\n");
+    assertThat(make("test MODULE=broadcast"))
+        .startsWith("Compiling broadcast")
+        .contains("-Dtest=NodeTest.java", "defaultLogLevel=warn", "plugin.surefire=info");
+    assertThat(make("test")).contains("mvn ran").doesNotContain("LogLevel");
   }
 
   @Test
