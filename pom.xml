@@ -60,6 +60,8 @@
     <program.jvmOptions>-XX:+UseSerialGC -Xms16m -Xmx256m -Xss512k -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -Djdk.reflect.useNativeAccessorOnly=true</program.jvmOptions>
     <program.training>src/main/resources/META-INF/training.jsonl</program.training>
     <program.training.arguments/>
+    <!-- A reader's node may not exit at the end of its input. With these options, its JVM ends the training after half a minute. -->
+    <program.training.jvmOptions>-XX:SelfDestructTimer=0.5 -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=1000</program.training.jvmOptions>
 
     <!-- Tests are short, so they use the C1 compiler and a large young generation. Only Linux knows the option for huge pages. -->
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto ${tests.accessOptions}</tests.jvmOptions>
@@ -288,6 +290,7 @@
                     <arg file="${jar}"/>
                     <arg value="${program.training}"/>
                     <arg line="${program.training.arguments}"/>
+                    <env key="JDK_JAVA_OPTIONS" value="${program.training.jvmOptions}"/>
                   </exec>
                 </target>
               </configuration>

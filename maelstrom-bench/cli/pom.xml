@@ -29,6 +29,7 @@
     <!-- Many wait for processes. -->
     <tests.perCore>3</tests.perCore>
     <program.training>none</program.training>
+    <program.training.jvmOptions/>
     <!-- No module depends on this one, and its jar includes a license that is unpacked only for packaging. -->
     <jar.phase>package</jar.phase>
     <skippedTests.phase>post-integration-test</skippedTests.phase>
