@@ -15,6 +15,8 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.node.RoundTrip;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.log.LogSink;
+import glomers.bench.text.PlainText;
+import glomers.bench.text.Seconds;
 import glomers.core.message.Body;
 import glomers.core.message.Init;
 import glomers.core.message.InitOk;
@@ -45,6 +47,10 @@ public final class ScriptedCluster {
 
   private static final long PAST_THE_NETWORK = -1;
 
+  /** Matches the JDK's frames in a logged stack trace, and all frames below the node's code. */
+  private static final String OTHER_FRAMES =
+      "\n +at (java\\..*|glomers\\.core\\.runtime\\.(NodeHost\\.|HandlerRunner\\.run\\()(?s:.*))";
+
   private final VirtualEventLoop loop = new VirtualEventLoop();
   private final Network network;
   private final MessageCodec codec;
@@ -54,6 +60,11 @@ public final class ScriptedCluster {
   private final List<Packet> trace = new ArrayList<>();
   private long lastMsgId;
   private long messagesBetweenNodes;
+
+  /**
+   * What {@link #checkLog} has found. The crash that follows would describe it on a single line.
+   */
+  private String loggedFailure;
 
   private ScriptedCluster(NodeProgram<?, ?> program, int size, long seed, String... arguments) {
     List<String> names = IntStream.range(0, size).mapToObj(i -> "n" + i).toList();
@@ -74,8 +85,10 @@ public final class ScriptedCluster {
     names.forEach(this::restart);
   }
 
-  private static void fail(String sentence) {
-    throw new AssertionError(sentence);
+  private void fail(String sentence) {
+    String message = loggedFailure == null ? sentence : loggedFailure;
+    loggedFailure = null;
+    throw new AssertionError(message);
   }
 
   /**
@@ -270,9 +283,12 @@ public final class ScriptedCluster {
   }
 
   /** Fails the test if a node logs a failure, which would otherwise go unnoticed. */
-  private static void checkLog(String node, String line) {
+  private void checkLog(String node, String line) {
     if (line.contains(" failed on ")) {
-      fail(node + " " + line);
+      String trace = line.substring(line.indexOf(' ') + 1).replaceAll(OTHER_FRAMES, "");
+      String shown = PlainText.lines(trace).replace("\n", "\n  ");
+      loggedFailure = node + " crashed at " + Seconds.of(loop.nowNanos()) + ": " + shown;
+      throw new AssertionError(loggedFailure);
     }
   }
 }
