@@ -305,7 +305,7 @@ public final class Nemesis {
 
   /** Describes the active faults; empty if there are none. */
   public String present() {
-    return present.values().stream().map(FaultEvent::description).collect(Collectors.joining("; "));
+    return present.values().stream().map(FaultEvent::effect).collect(Collectors.joining("; "));
   }
 
   /** Returns all injected faults, for use in a plan. */

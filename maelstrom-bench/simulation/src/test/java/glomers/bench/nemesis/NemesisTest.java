@@ -171,7 +171,7 @@ final class NemesisTest {
             new FaultSpan(30 * SECOND, 60 * SECOND, cut, "one"),
             new FaultSpan(70 * SECOND, 80 * SECOND, cut, "one")));
     runFor(45);
-    assertThat(nemesis.present()).isEqualTo("one n0 cannot receive from n1");
+    assertThat(nemesis.present()).isEqualTo("partition: n0 cannot receive from n1");
     nemesis.heal();
     assertThat(nemesis.present()).isEmpty();
     assertThat(nemesis.events().stream().map(FaultEvent::isStart).toList())
