@@ -49,6 +49,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <!-- Core's test classes include ConciseFailures, which the tests of every module load. -->
+  <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-core</artifactId>
+      <type>test-jar</type>
+    </dependency>
+  </dependencies>
+
   <profiles>
     <!-- `make artifacts`: keeps the earlier coordinates of `runtimes` resolving. -->
     <profile>

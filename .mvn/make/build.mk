@@ -57,9 +57,11 @@ uninstall:
 
 # MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
+log-only-tests := -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
 test: need-jdk
-	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -Dsimulated.maxSeeds=1 \
-		-Dtest=$(call classes-of,$(MODULE)),-Pstrict spotless:check forbiddenapis:check)
+	$(if $(MODULE),@echo "Compiling $(MODULE) and its dependencies for the tests. This can take a minute.";) \
+	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -DargLine=-Dsimulated.maxSeeds=1 \
+		-Dtest=$(call classes-of,$(MODULE)) $(log-only-tests),-Pstrict spotless:check forbiddenapis:check)
 
 # Limits Javadoc to the types that maelstrom-bench/docs/api.md lists. The phase before the goal builds the jars, without
 # which the goal would compile everything again.

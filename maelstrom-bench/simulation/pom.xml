@@ -26,11 +26,6 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-core</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>glomers</groupId>
       <artifactId>maelstrom-checkers</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

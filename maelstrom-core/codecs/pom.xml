@@ -25,6 +25,17 @@
           <proc>none</proc>
         </configuration>
       </plugin>
+      <!-- Core tests this module. Surefire would print "No tests to run" above the tests of every other module. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
