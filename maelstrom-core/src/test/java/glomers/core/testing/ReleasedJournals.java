@@ -15,7 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Scanner;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,10 +64,14 @@ public final class ReleasedJournals {
     var fromNode = new PipedInputStream();
     var out = new PipedOutputStream(fromNode);
     var err = new PrintStream(OutputStream.nullOutputStream());
-    Thread running =
-        Thread.ofPlatform()
-            .daemon()
-            .start(() -> new StdioRuntime(program, options, in, out, err).run());
+    var running =
+        new FutureTask<Void>(() -> {
+          try (out) { // a crash must end the wait for a reply
+            new StdioRuntime(program, options, in, out, err).run();
+            return null;
+          }
+        });
+    Thread.ofPlatform().daemon().start(running);
     try (toNode) {
       Scanner lines = new Scanner(fromNode, StandardCharsets.UTF_8);
       String init = "{\"type\":\"init\",\"node_id\":\"%1$s\",\"node_ids\":[\"%1$s\"]}";
@@ -77,8 +84,19 @@ public final class ReleasedJournals {
             .forEachEntry((key, value) ->
                 assertThat(reply.get(key)).as("%s of %s", key, reply).isEqualTo(value));
       }
+    } catch (NoSuchElementException | IOException e) {
+      awaitExit(running);
+      throw e;
     }
-    running.join();
+    awaitExit(running);
+  }
+
+  private static void awaitExit(FutureTask<Void> node) throws InterruptedException {
+    try {
+      node.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the node crashed", e.getCause());
+    }
   }
 
   private static JsonNode ask(JsonNode body, String node, PipedOutputStream toNode, Scanner lines)
