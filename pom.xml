@@ -303,6 +303,8 @@
                   <delete file="${jar}.body"/>
                   <delete file="${jar}.options"/>
                   <chmod file="${jar}" perm="755"/>
+                  <!-- If no training replaces the previous jar's cache, JDK 25 would run the old classes in that cache. -->
+                  <delete file="${project.build.directory}/${project.artifactId}.aot"/>
                   <exec executable="sh" dir="${project.basedir}" failonerror="true">
                     <arg file="${maven.multiModuleProjectDirectory}/.mvn/scripts/train.sh"/>
                     <arg file="${jar}"/>
