@@ -12,7 +12,7 @@ valid-variables:
 
 # Without a JDK, the script says how to install one, and fails.
 need-jdk: valid-variables
-	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac)
+	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
 # Runs Maven, and prints only its progress, its errors and the compiler's warnings.
 build-with = @$(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
@@ -59,8 +59,8 @@ uninstall:
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 log-only-tests := -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
 test: need-jdk
-	$(if $(MODULE),@echo "Compiling $(MODULE) and its dependencies for the tests. This can take a minute.";) \
-	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -DargLine=-Dsimulated.maxSeeds=1 \
+	$(if $(MODULE),@echo "Compiling $(MODULE) and its dependencies for the tests. This can take a minute.")
+	$(if $(MODULE),@)$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -DargLine=-Dsimulated.maxSeeds=1 \
 		-Dtest=$(call classes-of,$(MODULE)) $(log-only-tests),-Pstrict spotless:check forbiddenapis:check)
 
 # Limits Javadoc to the types that maelstrom-bench/docs/api.md lists. The phase before the goal builds the jars, without
