@@ -54,9 +54,9 @@ record ChoiceLine(
         require(!command.group(2).isEmpty(), "has an empty " + kind + " command");
         require(commands.put(kind, command.group(2)) == null, "has two " + kind + " commands");
       } else {
-        // The path of a program may contain a colon, but no other column may.
+        // A column that begins with a word and a colon has a key, unless it is the program's path.
         Matcher key = KEY.matcher(text(column));
-        boolean isPath = words.isEmpty() && !hasRun && !column.getFirst().source().endsWith(":");
+        boolean isPath = words.isEmpty() && !hasRun && !text(column).matches("\\S+: [^-].*");
         if (key.matches() && !isPath) {
           throw new IllegalArgumentException(
               "has the unknown key '" + key.group(1) + "'; known: build, run");

@@ -96,8 +96,7 @@ public record Advice(String sentence, Section section) {
       Explanation explanation, RecordQueries run, RunRecord original) {
     List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
-      // In a loop with calls of a service, the first message must be forwarded, and not be a call
-      // too.
+      // With calls of a service, the named message must go to a peer whose reply is not in the lap.
       case LOOP ->
           messages.stream().noneMatch(Message::isToService)
               || messages.getFirst().isBetweenNodes()

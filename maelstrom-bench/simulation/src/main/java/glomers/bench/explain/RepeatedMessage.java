@@ -6,6 +6,7 @@ import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.text.PlainText;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,11 +60,18 @@ final class RepeatedMessage {
     }
 
     long total = run.serverMessages().count();
-    // A forwarded message may cause several calls of a service, which then outnumber it.
+    // A forwarded message may cause several calls of a service, which then outnumber it. A message
+    // that a timer sends is not a forwarded one.
+    Set<String> timedTypes =
+        messages.stream()
+            .filter(one -> run.handlers().originOf(one).isAfterTimer())
+            .map(Message::type)
+            .collect(toSet());
     Optional<List<Message>> repeated =
         Stream.concat(
                 groups.stream()
-                    .filter(group -> group.getFirst().isBetweenNodes() && areRapid(group)),
+                    .filter(group -> group.getFirst().isBetweenNodes() && areRapid(group))
+                    .filter(group -> !timedTypes.contains(group.getFirst().type())),
                 groups.stream())
             .filter(group -> MIN_SHARE * byType.get(group.getFirst().type()) >= total)
             .findFirst();

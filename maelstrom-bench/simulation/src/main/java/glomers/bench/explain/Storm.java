@@ -30,9 +30,6 @@ final class Storm {
   /** A loop is searched from this many messages, which are spread over the run. */
   private static final int SAMPLES = 8;
 
-  /** The last messages of a chain show whether its loop passes through several nodes. */
-  private static final int RECENT_MESSAGES = 100;
-
   private static final int MIN_LATE_RESENDS = 5;
 
   /** Nodes that pause this long before they reply exchange heartbeats, which are not a storm. */
@@ -112,17 +109,11 @@ final class Storm {
     if (!recurs && !run.record().isRunaway()) {
       return Optional.empty();
     }
-    // Between two hops, a handler may call a service several times from one line. Those calls are
-    // numbered, so that they do not count as a loop of their own.
-    boolean hasHops =
-        chain.reversed().stream().limit(RECENT_MESSAGES).filter(Message::isBetweenNodes).count()
-            > 1;
+    int[] calls = numberCalls(chain);
     List<String> kinds = new ArrayList<>();
-    int sinceHop = 0;
     for (Message one : chain) {
-      sinceHop = hasHops && !one.isBetweenNodes() ? sinceHop + 1 : 0;
       String content = recurs ? linkAndPayload(one) : one.link() + one.type();
-      kinds.add(sinceHop + " " + content + run.placeOf(one).orElse(""));
+      kinds.add(calls[kinds.size()] + " " + content + run.placeOf(one).orElse(""));
     }
     int last = chain.size() - 1;
     int previous = kinds.subList(0, last).lastIndexOf(kinds.get(last));
@@ -137,6 +128,24 @@ final class Storm {
                 .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index));
     int length = 1 + kinds.subList(first + 1, kinds.size()).indexOf(kinds.get(first));
     return Optional.of(chain.subList(first, first + length + 1));
+  }
+
+  /**
+   * Numbers the messages to and from services after each hop between nodes, so that a handler's
+   * repeated calls do not count as a loop. If the chain ends in more calls than any hop has needed,
+   * those calls are the loop, and all numbers are 0.
+   */
+  private static int[] numberCalls(List<Message> chain) {
+    int[] numbers = new int[chain.size()];
+    int mostBeforeHop = 0;
+    for (int index = 1; index < chain.size(); index++) {
+      if (chain.get(index).isBetweenNodes()) {
+        mostBeforeHop = Math.max(mostBeforeHop, numbers[index - 1]);
+      } else {
+        numbers[index] = numbers[index - 1] + 1;
+      }
+    }
+    return numbers[chain.size() - 1] <= mostBeforeHop ? numbers : new int[chain.size()];
   }
 
   /**

@@ -110,18 +110,19 @@ final class StormTest {
     assertThat(scenes.screen()).contains("After a lap of 4 messages").doesNotContain("hint");
   }
 
-  @Test
-  void a_loop_of_service_calls_is_not_attributed_to_the_messages_before_it() {
-    for (int hop = 0; hop < 100; hop++) {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 100})
+  void a_loop_of_service_calls_is_not_attributed_to_the_messages_before_it(int hops) {
+    for (int hop = 0; hop < hops; hop++) {
       request("n" + hop % 2, "n" + (hop + 1) % 2, "add", FORWARDING_LINE);
     }
-    for (int call = 0; call < 60; call++) {
+    for (int call = 0; call < 15; call++) {
       call("n0", "seq-kv", "cas", 28);
     }
 
     assertThat(scenes.screen())
         .contains(
-            "Message storm of 60 cas messages",
+            "Message storm of 15 cas messages",
             "and seq-kv replied “cas_ok”",
             "After a lap of 2 messages")
         .doesNotContain("forward what they have already seen");
@@ -151,6 +152,18 @@ final class StormTest {
     }
 
     assertThat(scenes.screen()).contains("Message storm of 40 add messages: n0 sent “add 1” to n1");
+  }
+
+  @Test
+  void a_heartbeat_is_not_blamed_for_more_frequent_service_calls() {
+    for (int beat = 0; beat < 40; beat++) {
+      sent("n0", "n1", Fate.DELIVERED, "'type':'status'").afterTimer(30);
+      for (int call = 0; call < 2; call++) {
+        sent("n1", "seq-kv", Fate.DELIVERED, "'type':'read'");
+      }
+    }
+
+    assertThat(scenes.screen()).contains("Message storm of 80 read messages");
   }
 
   private Scenes copy(Fate fate) {

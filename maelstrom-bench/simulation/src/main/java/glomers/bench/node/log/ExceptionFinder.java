@@ -124,7 +124,7 @@ public final class ExceptionFinder {
    */
   private boolean isChained;
 
-  /** Sets the path of the program, which tells its own files from those of libraries. */
+  /** Sets the path of the program, which distinguishes its own files from those of libraries. */
   public synchronized void setProgram(String path) {
     program = path;
   }

@@ -31,10 +31,10 @@ public final class OwnCode {
 
   /** The import paths of Go's standard library. */
   private static final String GO_STANDARD_PACKAGE =
-      // These packages and folders have further packages below them.
+      // These packages and folders have subpackages.
       "(?:compress|container|crypto|database/sql|debug|embed|encoding|go|hash|html|image|internal|io|log"
           + "|math|mime|net|os|path|reflect|regexp|runtime|sync|syscall|testing|text|time|unicode)(?:/.+)?"
-          // These have none.
+          // These packages have no subpackages.
           + "|archive/tar|archive/zip|bufio|bytes|cmp|context|errors|expvar|flag|fmt|index/suffixarray|iter"
           + "|maps|plugin|slices|sort|strconv|strings|structs|unique|unsafe|uuid|weak";
 
