@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.opentest4j.AssertionFailedError;
 
-/** Runs failing tests with the project's settings for JUnit, and reads their failures. */
+/** Runs failing tests with the extension, and reads their failures. */
 class ConciseFailuresTest {
+
+  private static final String SAMPLE = "fails on purpose, so only ConciseFailuresTest runs it";
 
   private static final String ORIGIN =
       "java.lang.IllegalArgumentException: a grow-only counter cannot add -1"
@@ -87,7 +90,12 @@ class ConciseFailuresTest {
 
   private static TestExecutionSummary run(Class<?> sample) {
     var listener = new SummaryGeneratingListener();
-    var request = LauncherDiscoveryRequestBuilder.request().selectors(selectClass(sample));
+    var request =
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(selectClass(sample))
+            .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+            .configurationParameter(
+                "junit.jupiter.conditions.deactivate", "org.junit.*DisabledCondition");
     LauncherFactory.create().execute(request.build(), listener);
     return listener.getSummary();
   }
@@ -113,6 +121,7 @@ class ConciseFailuresTest {
     void test() {}
   }
 
+  @Disabled(SAMPLE)
   static class InTest {
     @Test
     void test() {
@@ -120,6 +129,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InNestedParameterizedTest {
     @Nested
     class Inner {
@@ -131,6 +141,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InDynamicTest {
     @TestFactory
     DynamicTest test() {
@@ -138,10 +149,12 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InConstructor extends Passing {
     final GCounter counter = throwInCore();
   }
 
+  @Disabled(SAMPLE)
   static class InBeforeAll extends Passing {
     @BeforeAll
     static void setUp() {
@@ -149,6 +162,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InBeforeEach extends Passing {
     @BeforeEach
     void setUp() {
@@ -156,6 +170,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InAfterEach extends Passing {
     @AfterEach
     void tearDown() {
@@ -163,6 +178,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InAfterAll extends Passing {
     @AfterAll
     static void tearDown() {
@@ -170,6 +186,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class InCauseAndSuppressed {
     @Test
     void test() {
@@ -183,6 +200,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class OnAnotherThread {
     @Test
     void test() {
@@ -190,6 +208,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class WrongValue {
     @Test
     void test() {
@@ -197,6 +216,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class WrongException {
     @Test
     void test() {
@@ -204,6 +224,7 @@ class ConciseFailuresTest {
     }
   }
 
+  @Disabled(SAMPLE)
   static class Skipped {
     @Test
     void test() {
