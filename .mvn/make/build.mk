@@ -10,7 +10,7 @@ valid-variables:
 	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
 	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
-# Without a JDK, the script says how to install one, and fails.
+# If make found no JDK, running javac fails with advice on how to install one.
 need-jdk: valid-variables
 	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
@@ -55,7 +55,8 @@ install: build
 uninstall:
 	@sh maelstrom-bench/cli/src/main/packaging/install.sh --remove $(call quoted,$(PREFIX))
 
-# MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
+# MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested. The number of seeds
+# is passed in argLine, because Surefire would warn about a property that is set twice.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 log-only-tests := -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
 test: need-jdk

@@ -34,7 +34,7 @@ data-option = $(and $(has-disk),$(if $(filter --data,$(node-args)),,--data glome
 shell-text := ([^'"\\]|\\.|'[^']*'|"([^"\\]|\\.)*")*
 cut-at-dashes = sed -E -e :again -e $(call quoted,s/^($(shell-text)) -- .*/\1 /) -e 't again'
 tool-args = $(if $(filter --,$(ARGS)),$(shell printf ' %s \n' $(call quoted,$(strip $(ARGS))) | $(cut-at-dashes)),$(ARGS))
-node-args = $(wordlist $(words $(tool-args) -- first),$(words $(ARGS)),$(ARGS))
+node-args = $(wordlist $(words $(tool-args) -- first-node-arg),$(words $(ARGS)),$(ARGS))
 has-other-program = $(filter --bin --bin=%,$(tool-args))
 
 # STEP selects a solution, and may be followed by its options. A --step in ARGS overrides it.
@@ -43,20 +43,21 @@ selects-our-step = $(if $(has-other-program),,$(STEP))
 step-in-args = $(lastword $(patsubst --step=%,%,$(filter --step=%,$(subst --step ,--step=,$(subst ',,$(subst ",,$(node-args)))))))
 
 # These functions take a scenario's target first. The command names even the default step, because reports read it there.
-default-step = $(if $(has-other-program),,$(shell sh .mvn/scripts/steps.sh default '$(call module-of,$(1))' $(2)))
+default-step = $(if $(has-other-program),,$(shell sh .mvn/scripts/steps.sh default '$(call module-of,$(1))'))
 step-of = $(or $(step-in-args),$(firstword $(STEP)),$(call default-step,$(1)))
 test-flags = $(call with-time-limit,$(if $(call has-disk,$(1)),$(call with-kills,$(2)),$(2)))
 
 # A scenario's node options tune only the default step. Another program gets them unless ARGS gives it arguments of its own.
-tuning = $(if $(and $(has-other-program),$(node-args)),,$(and $(2),$(filter =$(step-of),=$(call default-step,$(1),$(2))),$(2)))
+is-rejected = $(and $(filter $(call jar-of,$(module-of)),$(3)),$(shell sh .mvn/scripts/steps.sh rejects $(module-of) $(2)))
+step-tuning = $(and $(filter =$(step-of),=$(default-step)),$(if $(is-rejected),,$(2)))
+tuning = $(and $(2),$(if $(has-other-program),$(if $(STEP)$(node-args),,$(2)),$(step-tuning)))
 node-options = $(if $(step-in-args),,$(addprefix --step ,$(step-of))) $(tuning) $(data-option) $(wordlist 2,$(words $(STEP)),$(STEP))
 
-# The user's options come last, so that they win. An operand, such as a script for the interpreter that --bin names, stays first.
-with-node-args = $(if $(filter --%,$(firstword $(node-args))),$(1) $(node-args),$(node-args) $(1))
-
-# Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options.
+# Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options. The user's
+# options come last, so that they win. Those of another program stay first, because --bin may name an interpreter.
+with-node-args = $(if $(has-other-program),$(node-args) $(1),$(1) $(node-args))
 after-dashes = $(if $(strip $(1)),-- $(1))
-arguments = $(strip $(test-flags) --bin $(3) $(tool-args) $(call after-dashes,$(call with-node-args,$(call node-options,$(1),$(4)))))
+arguments = $(strip $(test-flags) --bin $(3) $(tool-args) $(call after-dashes,$(call with-node-args,$(call node-options,$(1),$(4),$(3)))))
 
 # ---- The limits of a test
 

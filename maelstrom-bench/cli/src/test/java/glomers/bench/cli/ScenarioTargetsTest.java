@@ -20,6 +20,8 @@ import glomers.kafka.KafkaProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +59,9 @@ final class ScenarioTargetsTest {
       esac\
       """;
 
+  private static final String USES_CORE =
+      "import static glomers.core.runtime.Nodes.run; Step step;";
+
   private Repository clone;
 
   @BeforeEach
@@ -75,7 +80,7 @@ final class ScenarioTargetsTest {
     Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
     clone.write(SOLUTION, "");
     for (String tool :
-        "sh awk cat cut date echo find grep head mkdir printf readlink sed touch tr".split(" ")) {
+        "sh awk cat date echo find grep head mkdir printf readlink sed touch".split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
     for (String program : List.of("git", "gnuplot", "dot")) {
@@ -103,15 +108,13 @@ final class ScenarioTargetsTest {
     List<String> classPath = List.of("-cp", System.getProperty("java.class.path"));
     String java = ShellWords.quote(CommandText.JAVA) + " $GLOMERS_JVM_OPTIONS ";
     String command = java + ShellWords.join(classPath) + " " + ShellWords.quote(program.getName());
-    install(module, "Nodes.run(commandLine, program);", "exec " + command + " \"$@\"");
+    install(module, USES_CORE, "exec " + command + " \"$@\"");
   }
 
   /** Installs a module's jar, which runs a shell command, and the source of its main class. */
   private void install(String module, String source, String command) {
     clone.write(module + "/src/main/java/own/Main.java", source);
-    clone.writeExecutable(
-        module + "/target/" + module + ".jar",
-        "#!/bin/sh\nmain_class='own.Main'\n" + command + "\n");
+    clone.writeExecutable(module + "/target/" + module + ".jar", "#!/bin/sh\n" + command + "\n");
   }
 
   /** Returns the test tool's command in the output of a dry run, without the date of a folder. */
@@ -310,10 +313,12 @@ final class ScenarioTargetsTest {
             case BIN -> step.isEmpty() && options.isEmpty();
             case FILE -> false;
           };
-      return (name.isEmpty() ? "" : " --step " + name)
-          + (isTunable && target.equals("3d") ? " --round-millis 0" : "")
-          + (hasDisk ? " --data DATA" : "")
-          + (options.isEmpty() ? "" : " " + options);
+      String added =
+          (name.isEmpty() ? "" : " --step " + name)
+              + (isTunable && target.equals("3d") ? " --round-millis 0" : "")
+              + (hasDisk ? " --data DATA" : "");
+      String given = options.isEmpty() ? "" : " " + options;
+      return program == Program.BIN ? given + added : added + given;
     }
   }
 
@@ -338,7 +343,7 @@ final class ScenarioTargetsTest {
   @ParameterizedTest
   @MethodSource("combinations")
   void the_variables_combine(Variables given) throws IOException {
-    install("broadcast", "Nodes.run(commandLine, steps);", FAST_BROADCAST);
+    install("broadcast", USES_CORE, FAST_BROADCAST);
 
     String command = command(given.target, given.words());
 
@@ -379,10 +384,11 @@ final class ScenarioTargetsTest {
           DISK=1                    | -- --data mine                  | -- --step hub --round-millis 0 --data mine
           DISK=1                    | --bin python3 -- -u node.py     | --bin python3 -- -u node.py --data DATA
           STEP=                     | --bin node -- --jitless node.js | --bin node -- --jitless node.js
+          STEP=mine                 | --bin java -- --class-path a B  | --bin java -- --class-path a B --step mine
           """)
   void the_node_gets_the_arguments_after_the_first_unquoted_dashes(
       String variable, String arguments, String end) throws IOException {
-    install("broadcast", "Nodes.run(commandLine, steps);", FAST_BROADCAST);
+    install("broadcast", USES_CORE, FAST_BROADCAST);
     assertThat(command("3d", variable, "ARGS=" + Objects.toString(arguments, "")))
         .endsWith("broadcast.jar " + end);
   }
@@ -408,9 +414,42 @@ final class ScenarioTargetsTest {
   void a_program_that_does_not_use_the_launcher_of_core_is_not_started(String arguments)
       throws IOException {
     installBench(0);
-    install("broadcast", "// Nodes.run(commandLine, steps);", "touch started");
+    install("broadcast", "// " + USES_CORE, "touch started");
     assertThat(make(arguments)).doesNotContain("Error", "--step hub");
     assertThat(clone.root().resolve("started")).doesNotExist();
+  }
+
+  @Test
+  void a_program_without_steps_is_not_started_for_its_default_step() throws IOException {
+    install("echo", "import glomers.core.runtime.Nodes;", "touch started");
+    assertThat(make("1")).contains(MAELSTROM_RAN);
+    assertThat(clone.root().resolve("started")).doesNotExist();
+  }
+
+  @Test
+  void a_program_is_started_for_its_steps_once_after_each_build() throws IOException {
+    install("broadcast", USES_CORE, "echo >> starts");
+    Path jar = clone.root().resolve("broadcast/target/broadcast.jar");
+    Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
+    make("3b 3d");
+    assertThat(clone.root().resolve("starts")).content().hasLineCount(1);
+
+    install("broadcast", USES_CORE, FAST_BROADCAST);
+    assertThat(command("3b")).endsWith("-- --step hub");
+  }
+
+  @Test
+  void a_recipe_for_another_jar_keeps_its_node_options() throws IOException {
+    install("broadcast", BroadcastProgram.class);
+    Path makefile = clone.root().resolve("Makefile");
+    String changed =
+        Files.readString(makefile)
+            .replace("--bin broadcast/target/broadcast.jar", "--bin mine.jar")
+            .replace("--round-millis 0", "--fanout 3");
+    Files.delete(makefile);
+    Files.writeString(makefile, changed);
+
+    assertThat(command("3d")).contains("--bin mine.jar").endsWith(" --fanout 3");
   }
 
   /** Has steps of its own, and a thread that never ends. Its default step has no options. */
@@ -428,9 +467,7 @@ final class ScenarioTargetsTest {
   void a_readers_own_steps_are_named_and_get_no_options_that_they_reject(
       String arguments, String step) throws IOException {
     install("broadcast", ProgramWithThread.class);
-    assertThat(make(arguments))
-        .contains("does not accept the scenario's options")
-        .contains("broadcast.jar -- --step " + step + "\n" + MAELSTROM_RAN);
+    assertThat(make(arguments)).contains("broadcast.jar -- --step " + step + "\n" + MAELSTROM_RAN);
   }
 
   /** Never reaches the launcher. */
@@ -449,7 +486,7 @@ final class ScenarioTargetsTest {
 
   @Test
   void a_program_does_not_read_the_input_of_make() throws IOException {
-    install("echo", "Nodes.run(commandLine, program);", "[ -p /dev/stdin ] && touch waited");
+    install("echo", USES_CORE, "[ -p /dev/stdin ] && touch waited");
     assertThat(make("1")).contains(MAELSTROM_RAN);
     assertThat(make("1 STEP=own")).contains(MAELSTROM_RAN);
     assertThat(clone.root().resolve("waited")).doesNotExist();
