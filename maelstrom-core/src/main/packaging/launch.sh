@@ -20,7 +20,7 @@ set_locale
 export GLOMERS_JDK="$jdk"
 
 # STDOUT belongs to messages: what the JVM itself has to say goes to STDERR, and only errors at that.
-# Performance data, a file that JVMs fight over, is switched off. A cache that is missing or stale is
+# Performance data, a file that JVMs fight over, is switched off. A cache that is missing is
 # passed over without a word. An exception keeps its message and its trace however often it is thrown.
 cache=${self%.jar}.aot
 if [ -n "$GLOMERS_TRAIN" ]; then

@@ -30,7 +30,7 @@ mkdir -p "$home" "$prefix/bin" "$completions" 2> /dev/null || {
   echo "Cannot create folders in $prefix. Set PREFIX to a writable directory." >&2
   exit 1
 }
-# The ahead-of-time cache is valid only for a jar with the same modification time.
+# The JVM may reject an ahead-of-time cache whose jar has another modification time.
 cp -p "$2" "$home/maelstrom-bench.jar"
 [ ! -f "${2%.jar}.aot" ] || cp -p "${2%.jar}.aot" "$home/maelstrom-bench.aot"
 ln -s ../share/maelstrom-bench/maelstrom-bench.jar "$command"
