@@ -9,24 +9,24 @@ shift 2
 
 # Only core's launcher is known to reply. Any other program may never exit, so it is not started.
 [ -x "$program" ] && grep -Erqs '^[^/*]*glomers\.core\.runtime\.(Nodes|\*)' "$module/src/main" || exit 0
-[ "$action" = check ] || grep -rqsw Step "$module/src/main" || exit 0
+[ "$action" = check ] || grep -Erqs '^[^/*]*(runtime\.Step|Step[.(])' "$module/src/main" || exit 0
 
 # Adds an unknown option, and prints the error about the first wrong argument. After an error, unlike after --help, the launcher
 # also ends a reader's own threads. If the program blocks before that, its JVM exits after 12 s.
 time_limit='-XX:SelfDestructTimer=0.2 -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=1000'
 first_error() {
-  { sleep 3 > /dev/null 2>&1 && echo "Waiting up to 12 s for $program to name its steps."; } >&2 &
-  GLOMERS_JVM_OPTIONS="${GLOMERS_JVM_OPTIONS-} $time_limit" "$program" "$@" --probe 2>&1 < /dev/null | grep -a '^unknown '
+  { sleep 3 > /dev/null 2>&1 && echo "Waiting up to 12 s for $program to reply."; } >&2 &
+  GLOMERS_JVM_OPTIONS="${GLOMERS_JVM_OPTIONS-} $time_limit" "$program" "$@" --probe 2>&1 < /dev/null | grep -aE '^unknown |self-destruct'
   kill $! 2> /dev/null
 }
-[ -n "$(find "$saved" -newer "$program" 2> /dev/null)" ] || printf '%s\n' "$(first_error --step '?')" > "$saved"
+[ -n "$(find "$saved" -newer "$program" -size +1c 2> /dev/null)" ] || printf '%s\n' "$(first_error --step '?')" > "$saved"
 steps=$(sed -n 's/^unknown step .*; known: //p' "$saved")
 
 case $action in
   default) echo "${steps##* }" ;;
   rejects) [ -z "$steps" ] || first_error "$@" | grep -v '^unknown option --probe;' ;;
   check)
-    case $(grep -q . "$saved" && first_error --step "$1") in
+    case $(grep -q '^unknown ' "$saved" && first_error --step "$1") in
       'unknown step '*) printf '%s\n' "$module has no step '$1'. Set STEP to one of:" "  $steps" >&2 && exit 2 ;;
       'unknown option --step;'*) echo "$module has only one solution. Leave out STEP." >&2 && exit 2 ;;
     esac

@@ -60,7 +60,7 @@ final class ScenarioTargetsTest {
       """;
 
   private static final String USES_CORE =
-      "import static glomers.core.runtime.Nodes.run; Step step;";
+      "import static glomers.core.runtime.Nodes.run; new Step(name, program);";
 
   private Repository clone;
 
@@ -421,20 +421,31 @@ final class ScenarioTargetsTest {
 
   @Test
   void a_program_without_steps_is_not_started_for_its_default_step() throws IOException {
-    install("echo", "import glomers.core.runtime.Nodes;", "touch started");
+    install("echo", "import glomers.core.runtime.Nodes;\n// Step 1: reply.", "touch started");
     assertThat(make("1")).contains(MAELSTROM_RAN);
     assertThat(clone.root().resolve("started")).doesNotExist();
   }
 
   @Test
   void a_program_is_started_for_its_steps_once_after_each_build() throws IOException {
-    install("broadcast", USES_CORE, "echo >> starts");
+    install("broadcast", USES_CORE, "echo >> starts; echo 'unknown option --step; known:'");
     Path jar = clone.root().resolve("broadcast/target/broadcast.jar");
     Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
     make("3b 3d");
     assertThat(clone.root().resolve("starts")).content().hasLineCount(1);
 
     install("broadcast", USES_CORE, FAST_BROADCAST);
+    assertThat(command("3b")).endsWith("-- --step hub");
+  }
+
+  @Test
+  void a_program_that_failed_to_start_is_queried_again() throws IOException {
+    install("broadcast", USES_CORE, "[ -e repaired ] || exit 1\n" + FAST_BROADCAST);
+    Path jar = clone.root().resolve("broadcast/target/broadcast.jar");
+    Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
+    assertThat(command("3b")).doesNotContain("--step");
+
+    clone.write("repaired", "");
     assertThat(command("3b")).endsWith("-- --step hub");
   }
 
@@ -482,6 +493,10 @@ final class ScenarioTargetsTest {
     install("g-counter", BlockedProgram.class);
     make("list");
     assertThat(clone.root().resolve("target/scenarios.txt")).content().contains("g-counter.jar\n");
+    // The time limit is remembered, so that no later command waits again.
+    assertThat(clone.root().resolve("g-counter/target/steps.txt"))
+        .content()
+        .contains("self-destruct");
   }
 
   @Test

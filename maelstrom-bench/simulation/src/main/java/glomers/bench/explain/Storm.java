@@ -132,7 +132,7 @@ final class Storm {
 
   /**
    * Numbers the messages to and from services after each hop between nodes, so that a handler's
-   * repeated calls do not count as a loop. If the chain ends in more calls than any hop has needed,
+   * repeated calls do not count as a loop. If the chain ends in more calls than preceded any hop,
    * those calls are the loop, and all numbers are 0.
    */
   private static int[] numberCalls(List<Message> chain) {

@@ -287,7 +287,7 @@ public final class ScriptedCluster {
     if (line.contains(" failed on ")) {
       String trace = line.substring(line.indexOf(' ') + 1).replaceAll(OTHER_FRAMES, "");
       String shown = PlainText.lines(trace).replace("\n", "\n  ");
-      loggedFailure = node + " logged at " + Seconds.of(loop.nowNanos()) + ": " + shown;
+      loggedFailure = node + " logged a failure at " + Seconds.of(loop.nowNanos()) + ": " + shown;
       throw new AssertionError(loggedFailure);
     }
   }

@@ -35,7 +35,8 @@ class NodeExceptionTest {
     List<String> lines = failureOf(_ -> List.of().getFirst());
 
     assertThat(lines.getFirst())
-        .isEqualTo("n0 logged at 0 s: failed on Add from c1: java.util.NoSuchElementException");
+        .isEqualTo(
+            "n0 logged a failure at 0 s: failed on Add from c1: java.util.NoSuchElementException");
     assertThat(lines.subList(1, lines.size()))
         .isNotEmpty()
         .allMatch(line -> line.matches(" +at .*\\(NodeExceptionTest\\.java:\\d+\\)"));
@@ -48,7 +49,7 @@ class NodeExceptionTest {
             context -> context.after(Duration.ofSeconds(1), () -> GCounter.ZERO.plus("n0", -1)));
 
     assertThat(lines).hasSize(3);
-    assertThat(lines.get(0)).startsWith("n0 logged at 1 s: failed on a timer: ");
+    assertThat(lines.get(0)).startsWith("n0 logged a failure at 1 s: failed on a timer: ");
     assertThat(lines.get(1)).contains("(GCounter.java:");
     assertThat(lines.get(2)).contains("(NodeExceptionTest.java:");
   }
