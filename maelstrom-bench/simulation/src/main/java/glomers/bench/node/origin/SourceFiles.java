@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the source files of a program that is under test. */
@@ -54,16 +55,19 @@ public final class SourceFiles {
     try {
       Path compiled = Path.of(URI.create(classFile.toString().replaceAll("^jar:|!/.*", "")));
       long compiledMillis = Files.getLastModifiedTime(compiled).toMillis();
-      Stream<Path> candidates =
-          Stream.iterate(compiled.getParent(), Objects::nonNull, Path::getParent)
-              .flatMap(folder -> JAVA_ROOTS.stream().map(root -> folder.resolve(root, name)));
-      return candidates
-          .filter(Files::exists)
-          .findFirst()
-          .map(file -> read(file.toString(), compiledMillis))
+      return javaRoot(name, compiled)
+          .map(root -> read(root.resolve(name).toString(), compiledMillis))
           .orElse(List.of());
     } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {
       return List.of();
     }
+  }
+
+  /** Returns the source root that has a Java file, and is nearest to a compiled class or a jar. */
+  public static Optional<Path> javaRoot(String name, Path compiled) {
+    return Stream.iterate(compiled.getParent(), Objects::nonNull, Path::getParent)
+        .flatMap(folder -> JAVA_ROOTS.stream().map(folder::resolve))
+        .filter(root -> Files.exists(root.resolve(name)))
+        .findFirst();
   }
 }
