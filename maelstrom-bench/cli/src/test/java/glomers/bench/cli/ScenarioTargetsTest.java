@@ -1,12 +1,12 @@
 package glomers.bench.cli;
 
+import static glomers.bench.cli.StubbedClone.BENCH;
+import static glomers.bench.cli.StubbedClone.MAELSTROM_RAN;
+import static glomers.bench.cli.StubbedClone.SOLUTION;
 import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.flag.ShellWords;
-import glomers.bench.play.Lessons;
-import glomers.bench.program.CommandLines;
-import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import glomers.bench.terminal.CommandText;
 import glomers.broadcast.BroadcastProgram;
@@ -43,10 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 final class ScenarioTargetsTest {
 
-  private static final String SOLUTION = "broadcast/src/main/java/Node.java";
-  private static final String MAELSTROM_RAN = "Maelstrom ran";
-
-  private static final String BENCH = "maelstrom-bench/target/maelstrom-bench.jar";
   private static final String LIMITS_OF_3D =
       "--messages-per-operation 30 --median-millis 400 --max-millis 600";
 
@@ -66,41 +62,11 @@ final class ScenarioTargetsTest {
 
   @BeforeEach
   void createClone(@TempDir Path directory) throws IOException {
-    clone = Repository.in(directory);
-    for (String path :
-        List.of(
-            "Makefile",
-            "pom.xml",
-            ".mvn",
-            "maelstrom-core/src/main/packaging",
-            "maelstrom-bench/course/course.txt",
-            "kafka-log/raft.md")) {
-      clone.link(path, Path.of("../..", path).toRealPath());
-    }
-    Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
-    clone.write(SOLUTION, "");
-    for (String tool :
-        "sh awk cat date echo find grep head mkdir printf readlink sed touch".split(" ")) {
-      clone.link("bin/" + tool, assumeInstalled(tool));
-    }
-    for (String program : List.of("git", "gnuplot", "dot")) {
-      clone.writeExecutable("bin/" + program, "");
-    }
-    clone.writeExecutable(
-        "bin/mvn",
-        "#!/bin/sh\necho '[WARNING] Node.java:[1,1] redundant cast'\necho BUILD SUCCESS\n");
-    clone.writeExecutable("bin/java", "#!/bin/sh\necho " + MAELSTROM_RAN + "\n");
-    clone.writeExecutable("bin/maelstrom", "#!/bin/sh\nexec java -jar maelstrom.jar\n");
+    clone = StubbedClone.in(directory);
   }
 
   private String make(String arguments, String... more) throws IOException {
-    var make = new ProcessBuilder(assumeInstalled("make").toString());
-    make.command().addAll(CommandLines.split(arguments));
-    make.command().addAll(List.of(more));
-    make.environment().clear();
-    make.environment().put("PATH", clone.root().resolve("bin").toString());
-    make.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return TestPrograms.output(make.directory(clone.root().toFile()));
+    return StubbedClone.make(clone, arguments, more);
   }
 
   /** Puts a script that starts a real solution in the place of its module's jar. */
