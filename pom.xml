@@ -401,8 +401,8 @@
         </configuration>
       </plugin>
       <!--
-        Maven keeps the copies of deleted resources, and ignores changed compiler options. No standard plugin notices both, so
-        this script discards the output after a file has been deleted or a POM has changed.
+        Maven keeps the copies of deleted resources, and ignores changed compiler options and a changed source that is older than
+        its class. No standard plugin notices all three, so this script discards the outdated output.
       -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

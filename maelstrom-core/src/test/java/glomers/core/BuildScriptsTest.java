@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the scripts that the workspace's POM runs. */
@@ -64,6 +66,41 @@ class BuildScriptsTest {
     assertThat(keepsOutput(true)).as("when warnings become fatal").isFalse();
     assertThat(keepsOutput(true)).as("while warnings stay fatal").isTrue();
     assertThat(keepsOutput(false)).as("when warnings are allowed again").isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo/src/main, echo/target/classes echo/target/test-classes",
+    "echo/src/test, echo/target/test-classes",
+    "maelstrom-bench/cli/src/main, maelstrom-bench/target/classes maelstrom-bench/target/test-classes"
+  })
+  void a_source_that_is_older_than_its_class_discards_only_the_classes_of_its_module(
+      String sources, String discarded) throws Exception {
+    for (String module : List.of(".", "echo", "maelstrom-bench", "maelstrom-bench/cli")) {
+      write(module + "/pom.xml", "");
+    }
+    Path source = write(sources + "/java/Node.java", "");
+    run("scripts/remove-stale-output.sh", "false");
+    List<String> outputs =
+        List.of(
+            "echo/target/classes",
+            "echo/target/test-classes",
+            "maelstrom-bench/target/classes",
+            "maelstrom-bench/target/test-classes");
+    for (String output : outputs) {
+      write(output + "/Node.class", "");
+    }
+
+    FileTime built = Files.getLastModifiedTime(root.resolve("target/build-inputs.txt"));
+    do { // until the file system's clock has advanced
+      Files.writeString(source, "restored");
+    } while (Files.getLastModifiedTime(source).compareTo(built) <= 0);
+    Files.setLastModifiedTime(source, FileTime.fromMillis(0));
+    run("scripts/remove-stale-output.sh", "false");
+
+    assertThat(outputs)
+        .filteredOn(output -> Files.notExists(root.resolve(output)))
+        .containsExactly(discarded.split(" "));
   }
 
   @ParameterizedTest
