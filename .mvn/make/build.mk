@@ -14,39 +14,58 @@ valid-variables:
 need-jdk: valid-variables
 	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
-# Runs Maven, and prints only its progress, its errors and the compiler's warnings.
-build-with = @$(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
-
-# A scenario depends on these files, which record when the bench and a module were last built.
+# A scenario depends on these stamps: files whose time is the start of the last successful build of the bench and of a module.
 built = target/built-bench target/built-$(1)
+BUILT_MODULES := $(MODULES:%=target/built-%)
 
-# Lists the POMs and main sources below the given folders. Directories are listed too, because deleting a file changes only
-# its directory.
-sources-in = $(shell find $(1) \( -path maelstrom-bench/web -o -path '*/src/test' -o -name target \) -prune \
-	-o \( -path '*/src/main*' -o -name pom.xml \) -print)
+# Runs Maven with the given arguments, and then writes the given stamps. Prints only Maven's progress, its errors and the
+# compiler's warnings. Maven would reuse a jar that an interrupted build left incomplete, so an interruption deletes
+# build-inputs.txt, which makes remove-stale-output.sh discard all classes.
+define build-with
+@mkdir -p target && rm -f $(2) && touch $(2:%=%.start)
+@trap 'rm -f target/build-inputs.txt; exit 130' HUP INT TERM; $(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
+@for stamp in $(2); do touch -r $$stamp.start $$stamp; done
+endef
+
+sources-in = $(filter-out maelstrom-bench/web/%,$(wildcard $(1)/pom.xml $(1)/src $(1)/*/pom.xml $(1)/*/src))
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
 # The playground includes the lessons.
 BENCH_SOURCES := $(CORE_SOURCES) $(call sources-in,maelstrom-bench) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
-BUILT_MODULES := $(MODULES:%=target/built-%)
+sources-of = $(CORE_SOURCES) $(call sources-in,$(1))
+
+# Lists the given paths and their contents, except for tests, optionally filtered by an expression of find. Directories are
+# listed too, because deleting a file changes only its directory.
+find-in = $(shell find -L $(1) -path '*/src/test' -prune -o $(2) -print 2> /dev/null)
+
+# These functions take a stamp, its jar and its sources, and detect what make's comparison of modification times cannot.
+# A restored backup has an old modification time, but a new status change time (ctime). Copying a whole checkout also renews
+# every ctime, including that of the stamp's start, which otherwise precedes the jar.
+has-jar = $(call find-in,$(1).start,! -newer $(2))
+is-copy = $(call find-in,$(1).start,-cnewer $(2))
+has-changes = $(if $(is-copy),,$(call find-in,$(3),-cnewer $(1).start))
+delete-if-outdated = $(and $(wildcard $(1)),$(if $(has-jar),$(has-changes),no jar),$(shell rm -f $(1)))
+$(foreach stamp,target/built target/built-bench,$(call delete-if-outdated,$(stamp),$(BENCH),$(BENCH_SOURCES)))
+$(foreach m,$(MODULES),$(call delete-if-outdated,target/built-$(m),$(call jar-of,$(m)),$(call sources-of,$(m))))
+
+target/built target/built-bench: $(call find-in,$(BENCH_SOURCES))
+$(foreach m,$(MODULES),$(eval target/built-$(m): $$(call find-in,$(call sources-of,$(m)))))
 
 # Only this complete build trains the bench's ahead-of-time cache, so it runs again if another build replaced the bench's jar.
-target/built: $(BENCH_SOURCES) $(wildcard $(BENCH)) | need-jdk
+# Its own stamp must therefore be newer than that jar.
+target/built: $(wildcard $(BENCH)) | need-jdk
 	@echo "Building all programs. This takes about a minute, or up to three minutes the first time." | $(wrap-prose)
-	$(call build-with,package -DskipTests)
-	@mkdir -p target && touch target/built-bench $(BUILT_MODULES) $@
+	$(call build-with,package -DskipTests,$@ target/built-bench $(BUILT_MODULES))
+	@touch $@
 
-target/built-bench: $(BENCH_SOURCES) | need-jdk
+target/built-bench: | need-jdk
 	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time." | $(wrap-prose)
-	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make)
-	@mkdir -p target && touch $@
+	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make,$@)
 
-$(foreach module,$(MODULES),$(eval target/built-$(module): $$(call sources-in,$(module))))
-$(BUILT_MODULES): target/built-%: $(CORE_SOURCES) | need-jdk
+$(BUILT_MODULES): target/built-%: | need-jdk
 	@echo "Building $*."
-	$(call build-with,package -Dmaven.test.skip --projects $* --also-make)
-	@mkdir -p target && touch $@
+	$(call build-with,package -Dmaven.test.skip --projects $* --also-make,$@)
 
-build: target/built $(BUILT_MODULES)
+build: target/built target/built-bench $(BUILT_MODULES)
 
 PREFIX ?= $(HOME)/.local
 install: build

@@ -2,7 +2,6 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.StubbedClone.BENCH;
 import static glomers.bench.cli.StubbedClone.MAELSTROM_RAN;
-import static glomers.bench.cli.StubbedClone.SOLUTION;
 import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,10 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests what the Makefile builds and runs for a scenario. Stubs replace Maven, Maelstrom and the
- * bench.
- */
+/** Tests what the Makefile runs for a scenario. Stubs replace Maven, Maelstrom and the bench. */
 @Tag("integration")
 final class ScenarioTargetsTest {
 
@@ -145,25 +141,6 @@ final class ScenarioTargetsTest {
 
   private void uninstall(String program) throws IOException {
     Files.delete(clone.root().resolve("bin").resolve(program));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3b", "build"})
-  void an_edit_rebuilds_only_its_solution_and_shows_the_warnings(String target) throws IOException {
-    make(target);
-    assertThat(make(target)).doesNotContain("Building");
-
-    String output = make("--what-if " + SOLUTION + " " + target);
-
-    assertThat(output)
-        .containsOnlyOnce("Building")
-        .contains("Building broadcast.", "redundant cast");
-  }
-
-  @Test
-  void always_make_rebuilds_and_runs_a_scenario() throws IOException {
-    make("mnb");
-    assertThat(make("--always-make mnb")).containsSubsequence("Building broadcast.", MAELSTROM_RAN);
   }
 
   @Test

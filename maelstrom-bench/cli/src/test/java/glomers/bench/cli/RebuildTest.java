@@ -1,0 +1,209 @@
+package glomers.bench.cli;
+
+import static glomers.bench.cli.StubbedClone.BENCH;
+import static glomers.bench.cli.StubbedClone.MAELSTROM_RAN;
+import static glomers.bench.cli.StubbedClone.SOLUTION;
+import static glomers.bench.program.HostTools.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.program.TestPrograms;
+import glomers.bench.project.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that make runs Maven after every change of the sources or the jars, and only then. */
+@Tag("integration")
+final class RebuildTest {
+
+  private static final String CORE_SOURCE = "maelstrom-core/src/main/java/Node.java";
+  private static final String BENCH_SOURCE = "maelstrom-bench/cli/src/main/java/Node.java";
+  private static final String JAR = "broadcast/target/broadcast.jar";
+
+  /** Waits until the file system's clock has advanced, however coarse that clock is. */
+  private static final String TICK =
+      "touch tick tock; until [ -n \"$(find tock -newer tick)\" ]; do touch tock; done\n";
+
+  /** Copies the sources into the jars as comments, and then runs the script during-build once. */
+  private static final String MAVEN =
+      """
+      #!/bin/sh
+      case $* in
+        *maelstrom-bench/cli*) modules=maelstrom-bench ;;
+        *--projects*) modules=$(echo "$*" | sed 's/.*--projects //; s/ .*//') ;;
+        *) modules='maelstrom-bench echo unique-ids broadcast g-counter kafka-log txn-rw-register' ;;
+      esac
+      for module in $modules; do
+        jar=$module/target/$module.jar
+        mkdir -p $module/target
+        { echo '#!/bin/sh'; find maelstrom-core $module -name Node.java -exec sed 's/^/# /' {} +; } > $jar
+        chmod +x $jar
+      done
+      [ ! -e during-build ] || { mv during-build hook && . ./hook; }
+      echo '[WARNING] Node.java:[1,1] redundant cast'
+      echo BUILD SUCCESS
+      """;
+
+  private Repository clone;
+
+  @BeforeEach
+  void createClone(@TempDir Path directory) throws IOException {
+    clone = StubbedClone.in(directory);
+    for (String tool : List.of("chmod", "mv")) {
+      clone.link("bin/" + tool, assumeInstalled(tool));
+    }
+    clone.writeExecutable("bin/mvn", MAVEN);
+    for (String source : List.of(SOLUTION, CORE_SOURCE, BENCH_SOURCE)) {
+      clone.write(source, "old\n");
+    }
+  }
+
+  private String make(String arguments) throws IOException {
+    return StubbedClone.make(clone, arguments);
+  }
+
+  /** Runs shell commands, at a later file time than everything before and earlier than the rest. */
+  private void run(String commands) throws IOException {
+    var shell = new ProcessBuilder("sh", "-ec", TICK + commands + "\n" + TICK);
+    assertThat(TestPrograms.output(shell.directory(clone.root().toFile()))).isEmpty();
+  }
+
+  private record Edit(String target, String source, List<String> jars) {}
+
+  static List<Edit> edits() {
+    List<Edit> all = new ArrayList<>();
+    for (String target : List.of("3b", "build", "simulate")) {
+      all.add(new Edit(target, SOLUTION, List.of(JAR)));
+      all.add(new Edit(target, CORE_SOURCE, List.of(JAR, BENCH)));
+      all.add(new Edit(target, BENCH_SOURCE, List.of(BENCH)));
+    }
+    return all;
+  }
+
+  private void assertMakeBuildsOnce(Edit edit, String text) throws IOException {
+    assertThat(make(edit.target)).doesNotContain("Error");
+    for (String jar : edit.jars) {
+      assertThat(clone.root().resolve(jar)).content().contains(text);
+    }
+    assertThat(make(edit.target)).doesNotContain("Building");
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void a_file_that_is_saved_during_a_build_is_built_next_time(Edit edit) throws IOException {
+    make(edit.target);
+    run("echo first > " + edit.source);
+    clone.write("during-build", TICK + "echo second > " + edit.source + "\n" + TICK);
+    make(edit.target);
+
+    assertMakeBuildsOnce(edit, "second");
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void a_restored_backup_is_built(Edit edit) throws IOException {
+    String sources = edit.source.replace("/main/java/Node.java", "");
+    run("echo moved > moved; echo copied > copied; cp -R " + sources + " folder");
+    run("echo replaced > folder/main/java/Node.java");
+    make(edit.target);
+
+    run("mv moved " + edit.source);
+    assertMakeBuildsOnce(edit, "moved");
+    run("cp -p copied " + edit.source);
+    assertMakeBuildsOnce(edit, "copied");
+    run("rm -r " + sources + "; mv folder " + sources);
+    assertMakeBuildsOnce(edit, "replaced");
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void a_missing_jar_is_built_again(Edit edit) throws IOException {
+    make(edit.target);
+    run("rm " + String.join(" ", edit.jars));
+
+    assertMakeBuildsOnce(edit, "old");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b", "build", "simulate"})
+  void a_failed_build_is_repeated_even_if_no_source_has_changed(String target) throws IOException {
+    make(target);
+    clone.write("during-build", "echo incomplete > " + BENCH + "; exit");
+    assertThat(make("--always-make " + target)).contains("Error");
+
+    assertMakeBuildsOnce(new Edit(target, BENCH_SOURCE, List.of(BENCH)), "old");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit, true", "kill $PPID; exit, false"})
+  void only_an_interrupted_build_discards_the_output_of_maven(String end, boolean isKept)
+      throws IOException {
+    Path inputs = clone.write("target/build-inputs.txt", "");
+    clone.write("during-build", end);
+
+    assertThat(make("3b")).contains("Error").doesNotContain(MAELSTROM_RAN);
+
+    assertThat(Files.exists(inputs)).isEqualTo(isKept);
+    assertThat(make("3b")).containsSubsequence("Building the bench", MAELSTROM_RAN);
+  }
+
+  @Test
+  void the_complete_build_runs_maven_once_and_serves_every_scenario() throws IOException {
+    assertThat(make("build")).containsOnlyOnce("Building");
+    assertThat(make("build 3b 4")).doesNotContain("Building");
+  }
+
+  @Test
+  void the_complete_build_is_repeated_after_another_build_of_the_bench() throws IOException {
+    make("build");
+    run("touch " + BENCH);
+    assertThat(make("build")).containsOnlyOnce("Building").contains("Building all programs");
+  }
+
+  @Test
+  void a_copy_of_a_built_checkout_builds_only_what_changes(@TempDir Path copy) throws IOException {
+    make("build");
+    run("cp -RPp . '" + copy + "'");
+    clone = new Repository(copy, clone.builder());
+    assertThat(make("build 3b")).doesNotContain("Building");
+
+    run("echo new > " + SOLUTION);
+    assertThat(make("build 3b")).containsOnlyOnce("Building").contains("Building broadcast.");
+  }
+
+  @Test
+  void an_edit_of_a_test_builds_nothing() throws IOException {
+    clone.write("broadcast/src/test/java/NodeTest.java", "");
+    make("3b");
+    run("echo new > broadcast/src/test/java/NodeTest.java");
+    assertThat(make("3b")).doesNotContain("Building");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b", "build"})
+  void an_edit_rebuilds_only_its_solution_and_shows_the_warnings(String target) throws IOException {
+    make(target);
+    assertThat(make(target)).doesNotContain("Building");
+
+    String output = make("--what-if " + SOLUTION + " " + target);
+
+    assertThat(output)
+        .containsOnlyOnce("Building")
+        .contains("Building broadcast.", "redundant cast");
+  }
+
+  @Test
+  void always_make_rebuilds_and_runs_a_scenario() throws IOException {
+    make("mnb");
+    assertThat(make("--always-make mnb")).containsSubsequence("Building broadcast.", MAELSTROM_RAN);
+  }
+}
