@@ -3,9 +3,11 @@ package glomers.bench.project;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.NodeLauncher;
+import glomers.bench.node.origin.SourceFiles;
 import glomers.bench.program.Launch;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +87,35 @@ final class Jars {
     try (JarFile jar = new JarFile(program.toFile())) {
       return jar.getManifest();
     }
+  }
+
+  /**
+   * Returns the Java source of a jar's classes that was saved last, if it is newer than the jar.
+   * Looks only in the source root of the main class.
+   */
+  static Optional<Path> newerSource(Path file) {
+    Optional<Path> root =
+        mainClass(file)
+            .flatMap(main -> SourceFiles.javaRoot(sourceName(main.replace('.', '/')), file));
+    if (root.isEmpty()) {
+      return Optional.empty();
+    }
+    try (JarFile jar = new JarFile(file.toFile())) {
+      return jar.stream()
+          .map(JarEntry::getName)
+          .filter(name -> name.endsWith(".class"))
+          .map(name -> new File(root.get().toFile(), sourceName(name)))
+          .filter(source -> source.lastModified() > file.toFile().lastModified())
+          .max(Comparator.comparingLong(File::lastModified))
+          .map(File::toPath);
+    } catch (IOException e) {
+      return Optional.empty(); // a class folder
+    }
+  }
+
+  /** Returns the source's path for a class's path, such as a/B.java for a/B$C.class. */
+  private static String sourceName(String classPath) {
+    return classPath.replaceFirst("[$.].*", "") + ".java";
   }
 
   /**

@@ -42,8 +42,21 @@ public record NamedFile(Path path) implements Program {
     return describe(path, builder, target);
   }
 
-  /** Earlier releases printed commands that name a build, and listed its sources in the cache. */
+  /** Returns a notice if a source has changed since this file was built. */
   Optional<String> staleBuildNotice(Builder builder) {
+    return staleCachedBuildNotice(builder).or(this::staleJarNotice);
+  }
+
+  private Optional<String> staleJarNotice() {
+    return Jars.newerSource(SourceTree.real(path))
+        .map(source ->
+            PlainText.format(
+                "%s has changed since %s was built, so the nodes run the old code. Build the program again.",
+                source.getFileName(), path));
+  }
+
+  /** Earlier releases printed commands that name a build, and listed its sources in the cache. */
+  private Optional<String> staleCachedBuildNotice(Builder builder) {
     Path sources = builder.directoryFor(path.toAbsolutePath().normalize()).resolve("sources");
     long builtMillis = Math.max(sources.toFile().lastModified(), path.toFile().lastModified());
     return SourceTree.text(sources)
