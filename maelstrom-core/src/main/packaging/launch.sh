@@ -25,6 +25,8 @@ export GLOMERS_JDK="$jdk"
 cache=${self%.jar}.aot
 if [ -n "$GLOMERS_TRAIN" ]; then
   sharing=-XX:AOTCacheOutput=$cache
+  # Before 25.0.5, a cache holds machine code for this processor, and crashes the JVM on an older one (JDK-8388703).
+  jvm_options="$jvm_options -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
 elif [ -r "$cache" ]; then
   sharing=-XX:AOTCache=$cache
 else

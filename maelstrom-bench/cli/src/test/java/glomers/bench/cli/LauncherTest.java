@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.program.HostTools;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +166,38 @@ final class LauncherTest {
         .endsWith("-XX:-UseParallelGC -XX:+UseG1GC");
   }
 
+  /** The main class of a program that does nothing. */
+  static final class Idle {
+    public static void main(String[] commandLine) {}
+  }
+
+  @Test
+  void the_aot_cache_holds_no_machine_code_for_the_processor_that_trained_it()
+      throws IOException, InterruptedException {
+    Files.createSymbolicLink(folder.resolve("java"), Path.of(System.getProperty("java.home")));
+    Path program = launcher(Idle.class.getName());
+    String entry = Idle.class.getName().replace('.', '/') + ".class";
+    try (var jar = new JarOutputStream(Files.newOutputStream(program, StandardOpenOption.APPEND));
+        InputStream in = Idle.class.getResourceAsStream("/" + entry)) {
+      jar.putNextEntry(new JarEntry(entry));
+      in.transferTo(jar);
+    }
+    var start = new ProcessBuilder(program.toString()).redirectErrorStream(true);
+    output(start, Map.of("GLOMERS_TRAIN", "1"));
+
+    String options = "-XX:AOTMode=on -Xlog:aot+codecache+init=debug:stderr";
+    assertThat(output(start, Map.of("GLOMERS_TRAIN", "", "GLOMERS_JVM_OPTIONS", options)))
+        .doesNotContainPattern("Loaded [1-9]\\d* AOT code entries");
+  }
+
+  @Test
+  void training_tolerates_a_jvm_that_lacks_an_option() throws IOException, InterruptedException {
+    var start = new ProcessBuilder(bundle("echo \"$*\"").toString());
+
+    assertThat(output(start, Map.of("GLOMERS_TRAIN", "1")))
+        .contains("-XX:AOTCacheOutput=", "-XX:+IgnoreUnrecognizedVMOptions");
+  }
+
   /** Returns the JVM options that the launcher passes before the program's name. */
   private static String optionsWith(Path program, String environment)
       throws IOException, InterruptedException {
@@ -174,11 +210,16 @@ final class LauncherTest {
   private Path bundle(String java) throws IOException {
     runtime(folder.resolve("java"));
     script(folder.resolve("java/bin/java"), java);
+    return launcher("Main");
+  }
+
+  /** Writes the script with which an executable jar begins. */
+  private Path launcher(String mainClass) throws IOException {
     Path program = folder.resolve("bin/program.jar");
     script(
         program,
         Files.readString(SCRIPTS.resolve("find-jdk.sh"))
-            + "main_class=Main jvm_options=-XX:+UseParallelGC\n"
+            + "main_class='%s' jvm_options=-XX:+UseParallelGC\n".formatted(mainClass)
             + Files.readString(SCRIPTS.resolve("launch.sh")));
     return program;
   }
