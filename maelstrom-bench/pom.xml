@@ -49,7 +49,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Core's test classes include ConciseFailures, which the tests of every module load. -->
+  <!-- Core's test classes include ConciseFailures, which the tests of these modules load. -->
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>

@@ -4,10 +4,12 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
+  <!-- The bench's own parent POM would add a dependency on core's tests, and this library must build alone. -->
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>maelstrom-bench-modules</artifactId>
+    <artifactId>gossip-glomers</artifactId>
     <version>1.0.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>maelstrom-checkers</artifactId>
