@@ -91,6 +91,35 @@ final class SourceLinesTest {
   /**
    * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
    */
+  @ParameterizedTest
+  @CsvSource({"asyncio.Future()", "call()"})
+  void a_timeout_of_asyncio_is_reported_at_the_line_that_set_it(String awaited) throws IOException {
+    HostTools.assumeInstalled("python3");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import asyncio, json
+            async def call():
+                await asyncio.Future()
+            async def main():
+                init = json.loads(input())
+                body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+                print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flush=True)
+                input()
+                await asyncio.wait_for(%s, 0.01)
+            asyncio.run(main())
+            """
+                .formatted(awaited));
+
+    BenchCli bench =
+        BenchCli.run(
+            "test -w echo --simulate --seed 1 --node-count 1 --bin %s --store %s"
+                .formatted(node, folder.resolve("store")));
+
+    assertThat(bench.out()).contains("TimeoutError at node.py:9", "--> node.py:9: n0 failed here");
+  }
+
   private String screen(String fixture, String command, String bug) throws IOException {
     return screen("my nodes", fixture, command, bug);
   }

@@ -128,13 +128,17 @@ public final class NodeOutput {
    * @param logged the line as it should appear in the log
    */
   public void log(String line, String logged) {
+    Optional<Origin.Frame> earlier = exceptions.firstFrame();
     for (String part : line.split("\n")) { // a Java node logs a whole stack trace at once
       exceptions.look(part);
     }
     if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
       firstExceptionNanos = loop.nowNanos();
     }
-    origins.ifPresent(all -> exceptions.firstFrame().ifPresent(frame -> all.crash(name, frame)));
+    if (origins.isPresent() && exceptions.firstFrame().orElse(null) instanceof Origin.Frame frame) {
+      origins.get().crash(name, frame);
+      origins.get().moveCrash(name, earlier.orElse(frame), frame);
+    }
     races.look(line);
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);

@@ -124,6 +124,12 @@ public final class ExceptionFinder {
    */
   private boolean isChained;
 
+  /**
+   * Whether the first exception is internal to a library, so that one chained to it says more: it
+   * passed no line of the program, or is the cancellation by which asyncio implements a timeout.
+   */
+  private boolean isFirstInternal;
+
   /** Sets the path of the program, which distinguishes its own files from those of libraries. */
   public synchronized void setProgram(String path) {
     program = path;
@@ -238,7 +244,9 @@ public final class ExceptionFinder {
   }
 
   private void found(String exception, String at) {
-    if (first.isEmpty()) {
+    boolean replacesFirst = isFirstInternal && isChained && count == 1 && !at.isEmpty();
+    if (first.isEmpty() || replacesFirst) {
+      isFirstInternal = at.isEmpty() || exception.startsWith("asyncio.exceptions.CancelledError");
       first = Optional.of(describe(exception, at));
       firstFrame = at.isEmpty() ? Optional.empty() : frame(placeLine);
     }

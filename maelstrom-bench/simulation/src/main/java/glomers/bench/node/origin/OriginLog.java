@@ -63,6 +63,11 @@ public final class OriginLog {
     crashes.putIfAbsent(node, line);
   }
 
+  /** Corrects the line of a node's exception, which a chained exception can replace. */
+  public void moveCrash(String node, Frame from, Frame to) {
+    crashes.replace(node, from, to);
+  }
+
   /**
    * Returns whether a message ends a chain of the given length, in which each message was sent on
    * receiving the previous one.

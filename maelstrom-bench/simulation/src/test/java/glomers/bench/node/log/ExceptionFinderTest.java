@@ -41,6 +41,36 @@ final class ExceptionFinderTest {
         .contains("KeyError: 'seven' at node.py:12");
   }
 
+  private static final String LIBRARY = "/usr/lib/python3.11/asyncio/tasks.py";
+  private static final String CHAINED =
+      "\nThe above exception was the direct cause of the following exception:\n\n";
+
+  private static String traceback(String file, int line, String exception) {
+    return "Traceback (most recent call last):\n  File \"%s\", line %d, in run\n    pass\n%s\n"
+        .formatted(file, line, exception);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    LIBRARY + ", asyncio.exceptions.CancelledError, /srv/node.py, TimeoutError at node.py:8",
+    LIBRARY + ", KeyError, /srv/node.py, TimeoutError at node.py:8",
+    "/srv/node.py, asyncio.exceptions.CancelledError, /srv/node.py, TimeoutError at node.py:8",
+    "/srv/node.py, KeyError, /srv/node.py, KeyError at node.py:4",
+    LIBRARY + ", KeyError, " + LIBRARY + ", KeyError"
+  })
+  void a_chained_exception_replaces_only_one_that_is_internal_to_a_library(
+      String causeFile, String cause, String file, String reported) {
+    String log = traceback(causeFile, 4, cause) + CHAINED + traceback(file, 8, "TimeoutError");
+    assertThat(find(log)).contains(reported);
+  }
+
+  @Test
+  void a_chain_of_a_later_exception_does_not_replace_the_first() {
+    String later =
+        traceback("/srv/node.py", 4, "OSError") + CHAINED + traceback("/srv/node.py", 8, "OSError");
+    assertThat(find(traceback(LIBRARY, 1, "KeyError") + later)).contains("KeyError");
+  }
+
   @Test
   void the_first_exception_of_an_exception_group_is_reported() {
     assertThat(
