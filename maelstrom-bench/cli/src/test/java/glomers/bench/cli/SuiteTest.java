@@ -129,7 +129,7 @@ final class SuiteTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "a | -w echo --frobnicate; --simulate; In scenario a: Unknown option: '--frobnicate'. All",
+        "a | -w echo --frobnicate; --simulate; In scenario a: Unknown option: '--frobnicate'. A node's own options follow '--'. All",
         "a | -w echo --bin /no/such; --simulate; In scenario a: There is no file /no/such",
         "a | -w echo | --median 1; --harness /bin/sh; In scenario a: --median is unknown.",
         "a | -w echo --no-store; --harness /bin/sh; Leave out --no-store in a.",

@@ -15,12 +15,20 @@ public final class ParseErrors {
 
   /** Returns a usage error, with suggestions for a misspelled option and a pointer to the help. */
   public static String explain(ParameterException e, String command) {
-    List<String> similar =
+    String advice =
         e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
-            ? unmatched.getSuggestions()
-            : List.of();
+            ? adviceOnOption(unmatched)
+            : "";
+    return PlainText.format("%s.%s All options: %s --help-all", sentence(e), advice, command);
+  }
+
+  private static String adviceOnOption(UnmatchedArgumentException e) {
+    List<String> similar = e.getSuggestions();
     String guess = similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
-    return PlainText.format("%s.%s All options: %s --help-all", sentence(e), guess, command);
+    boolean takesNodeArguments =
+        e.getCommandLine().getCommandSpec().positionalParameters().stream()
+            .anyMatch(parameter -> parameter.paramLabel().equals("ARG"));
+    return takesNodeArguments ? guess + " A node's own options follow '--'." : guess;
   }
 
   /** Rewrites picocli's error message for end users. */
