@@ -9,7 +9,12 @@
 # Usage:  need-programs.sh TOOL [FLAG...]
 #
 # TOOL is the test tool that will run, and the FLAGs are those of its test. Without flags, the check covers all scenarios.
-if ! tool=$(command -v "$1") || [ ! -f "$tool" ] || [ ! -x "$tool" ]; then
+tool=$(command -v "$1")
+case $tool in
+  '' | */*) ;;
+  *) exit 0 ;; # a builtin of the shell, such as echo, has no file
+esac
+if [ ! -f "$tool" ] || [ ! -x "$tool" ]; then
   cat >&2 << END
 Cannot find the program $1.
 Set MAELSTROM to the path of Maelstrom's script, unset it to use the test bench,

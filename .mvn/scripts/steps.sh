@@ -2,14 +2,15 @@
 # Queries a module's program for its steps. Only the program knows them all, including former names and a reader's own steps.
 #
 # Usage:  steps.sh default MODULE             prints the default step, if the program has steps
-#         steps.sh rejects MODULE OPTION...   prints the error, if the default step rejects the options
+#         steps.sh rejects MODULE OPTION...   prints "rejected", if the default step rejects the options or their values
 #         steps.sh check MODULE STEP          fails, and lists the steps, if the program rejects STEP
+#         steps.sh disk MODULE OPTION...      fails, and lists the steps with a disk, if the options select a step without one
 action=$1 module=$2 program=$2/target/$2.jar saved=$2/target/steps.txt
 shift 2
 
 # Only core's launcher is known to reply. Any other program may never exit, so it is not started.
 [ -x "$program" ] && grep -Erqs '^[^/*]*glomers\.core\.runtime\.(Nodes|\*)' "$module/src/main" || exit 0
-[ "$action" = check ] || grep -Erqs '^[^/*]*(runtime\.Step|Step[.(])' "$module/src/main" || exit 0
+[ "$action" = check ] || [ "$action" = disk ] || grep -Erqs '^[^/*]*(runtime\.Step|Step[.(])' "$module/src/main" || exit 0
 
 # Adds an unknown option, and prints the error about the first wrong argument. After an error, unlike after --help, the launcher
 # also ends a reader's own threads. If the program blocks before that, its JVM exits after 12 s.
@@ -19,16 +20,32 @@ first_error() {
   GLOMERS_JVM_OPTIONS="${GLOMERS_JVM_OPTIONS-} $time_limit" "$program" "$@" --probe 2>&1 < /dev/null | grep -aE '^unknown |self-destruct'
   kill $! 2> /dev/null
 }
+accepts() {
+  first_error "$@" | grep -q '^unknown option --probe;'
+}
+# Core creates no folder for a query, but a reader's own code may.
+data=$module/target/probe-data
+
 [ -n "$(find "$saved" -newer "$program" -size +1c 2> /dev/null)" ] || printf '%s\n' "$(first_error --step '?')" > "$saved"
 steps=$(sed -n 's/^unknown step .*; known: //p' "$saved")
 
 case $action in
   default) echo "${steps##* }" ;;
-  rejects) [ -z "$steps" ] || first_error "$@" | grep -v '^unknown option --probe;' ;;
+  # A node may fail the query for another reason, such as the size of its cluster. It then also fails without the options.
+  rejects) [ -z "$steps" ] || accepts "$@" || ! accepts || echo rejected ;;
   check)
     case $(grep -q '^unknown ' "$saved" && first_error --step "$1") in
       'unknown step '*) printf '%s\n' "$module has no step '$1'. Set STEP to one of:" "  $steps" >&2 && exit 2 ;;
       'unknown option --step;'*) echo "$module has only one solution. Leave out STEP." >&2 && exit 2 ;;
     esac
+    ;;
+  disk)
+    grep -q '^unknown ' "$saved" && first_error "$@" --data "$data" | grep -q '^unknown option --data;' || exit 0
+    with_disk=
+    for step in $(echo "$steps" | tr -d ,); do
+      if accepts --step "$step" --data "$data"; then with_disk=${with_disk:+$with_disk or }$step; fi
+    done
+    echo "This solution of $module has no disk. Leave out DISK${with_disk:+, or set STEP to $with_disk}." >&2
+    exit 2
     ;;
 esac

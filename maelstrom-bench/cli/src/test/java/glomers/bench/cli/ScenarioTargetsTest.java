@@ -10,16 +10,20 @@ import glomers.bench.project.Repository;
 import glomers.bench.terminal.CommandText;
 import glomers.broadcast.BroadcastProgram;
 import glomers.core.message.EchoVerbs;
+import glomers.core.message.PeerMessage;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
+import glomers.counter.CounterProgram;
 import glomers.echo.EchoNode;
 import glomers.echo.EchoProgram;
 import glomers.kafka.KafkaProgram;
+import glomers.uniqueids.UniqueIdsProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -422,6 +426,64 @@ final class ScenarioTargetsTest {
       String arguments, String step) throws IOException {
     install("broadcast", ProgramWithThread.class);
     assertThat(make(arguments)).contains("broadcast.jar -- --step " + step + "\n" + MAELSTROM_RAN);
+  }
+
+  /** Has a default step that reads --round-millis, and fails as the file "failure" says. */
+  public static final class ProgramWithRounds {
+    public static void main(String[] commandLine) throws IOException {
+      String failure = Files.readString(Path.of("failure"));
+      var mine =
+          NodeProgram.of(
+              EchoVerbs.Request.class,
+              PeerMessage.class,
+              (context, options) -> {
+                Duration round =
+                    options.millis("--round-millis", 200, failure.equals("minimum") ? 1 : 0);
+                if (failure.equals("own-check") && round.isZero() || failure.equals("always")) {
+                  throw new IllegalArgumentException("cannot start");
+                }
+                return new EchoNode(context);
+              });
+      Nodes.run(commandLine, new Step("mine", mine));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "minimum, --step mine",
+    "own-check, --step mine",
+    "never, --step mine --round-millis 0",
+    "always, --step mine --round-millis 0"
+  })
+  void a_readers_own_step_gets_no_value_that_it_rejects(String failure, String end)
+      throws IOException {
+    install("broadcast", ProgramWithRounds.class);
+    clone.write("failure", failure);
+    assertThat(make("3d STEP=mine")).contains(end + "\n" + MAELSTROM_RAN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STEP=turns", "ARGS=-- --step sum", "ARGS=-- --data mine --step seq-kv"})
+  void a_step_without_a_disk_is_refused_before_the_run(String variable) throws IOException {
+    installBench(0);
+    install("g-counter", CounterProgram.class);
+    assertThat(make("4 DISK=1", variable))
+        .contains("has no disk. Leave out DISK, or set STEP to quiescent.", "Error 2")
+        .doesNotContain("bench ran");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4", "4 STEP=deltas", "4 STEP=turns ARGS=--bin=mine", "2 STEP=counting"})
+  void disk_is_not_refused_unless_our_program_rejects_it(String arguments) throws IOException {
+    installBench(0);
+    install("g-counter", CounterProgram.class);
+    install("unique-ids", UniqueIdsProgram.class);
+    assertThat(make(arguments, "DISK=1", "MAELSTROM=" + BENCH)).contains("bench ran");
+  }
+
+  @Test
+  void a_builtin_of_the_shell_may_be_the_test_tool() throws IOException {
+    assertThat(make("3b MAELSTROM=echo")).contains("\ntest -w broadcast").doesNotContain("Error");
   }
 
   /** Never reaches the launcher. */

@@ -34,7 +34,7 @@ final class StubbedClone {
     Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
     clone.write(SOLUTION, "");
     for (String tool :
-        "sh awk cat date echo find grep head mkdir printf readlink rm sed touch".split(" ")) {
+        "sh awk cat date echo find grep head mkdir printf readlink rm sed touch tr".split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
     for (String program : List.of("git", "gnuplot", "dot")) {
