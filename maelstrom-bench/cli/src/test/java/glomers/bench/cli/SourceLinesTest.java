@@ -88,9 +88,6 @@ final class SourceLinesTest {
         .contains("gossip messages", "in a chain of at least", TestPrograms.lineWith("LOOP", node));
   }
 
-  /**
-   * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
-   */
   @ParameterizedTest
   @CsvSource({"asyncio.Future()", "call()"})
   void a_timeout_of_asyncio_is_reported_at_the_line_that_set_it(String awaited) throws IOException {
@@ -120,6 +117,9 @@ final class SourceLinesTest {
     assertThat(bench.out()).contains("TimeoutError at node.py:9", "--> node.py:9: n0 failed here");
   }
 
+  /**
+   * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
+   */
   private String screen(String fixture, String command, String bug) throws IOException {
     return screen("my nodes", fixture, command, bug);
   }

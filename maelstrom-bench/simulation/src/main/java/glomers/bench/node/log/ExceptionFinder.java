@@ -56,6 +56,10 @@ public final class ExceptionFinder {
    */
   private static final Pattern PYTHON_GROUP = Pattern.compile("^ +\\| ");
 
+  /** The line between two chained exceptions, which may be a member of a group. */
+  private static final Pattern PYTHON_CHAIN =
+      Pattern.compile("( +\\| )?(During handling of the above|The above exception was the direct)");
+
   private static final Pattern PYTHON_AT =
       Pattern.compile("\\s+File \"((?:.*/)?(.+?))\", line (\\d+).*");
 
@@ -139,10 +143,7 @@ public final class ExceptionFinder {
     String above = previous;
     previous = written;
     linesSinceWhat++;
-    isChained |=
-        count > 0
-            && (written.startsWith("During handling of the above")
-                || written.startsWith("The above exception was the direct"));
+    isChained |= count > 0 && PYTHON_CHAIN.matcher(written).lookingAt();
     if (!isWhatNext && !mayMatch(written)) {
       return;
     }

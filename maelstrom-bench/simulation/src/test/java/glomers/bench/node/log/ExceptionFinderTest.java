@@ -62,6 +62,7 @@ final class ExceptionFinderTest {
       String causeFile, String cause, String file, String reported) {
     String log = traceback(causeFile, 4, cause) + CHAINED + traceback(file, 8, "TimeoutError");
     assertThat(find(log)).contains(reported);
+    assertThat(find(log.replaceAll("(?m)^", "    | "))).as("in a group").contains(reported);
   }
 
   @Test
