@@ -104,9 +104,10 @@ endef
 # Stops if our solution has no step that STEP names.
 need-step = $(if $(selects-our-step),@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP))))
 
-# Stops if DISK=1 would pass --data to a step that rejects it. Takes the scenario's jar.
+# Stops if DISK=1 would pass --data to a step that rejects it. Takes the scenario's flags. Maelstrom starts 5 nodes by default.
+node-count = $(lastword $(patsubst --node-count=%,%,$(filter --node-count=%,$(subst --node-count ,--node-count=,$(1) $(tool-args)))))
 need-disk = $(if $(and $(call has-disk,$@),$(if $(has-other-program),,$(filter $(call jar-of,$(call module-of,$@)),$(1)))),\
-	@sh .mvn/scripts/steps.sh disk $(call module-of,$@) $(call node-options,$@) $(node-args))
+	@sh .mvn/scripts/steps.sh disk $(call module-of,$@) $(or $(node-count),5) $(call node-options,$@) $(node-args))
 
 # Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
 describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(call step-of,$@)) \
@@ -121,7 +122,7 @@ without-program = $(filter-out --bin %.jar,$(1))
 
 define maelstrom-test
 $(need-step)
-$(call need-disk,$(filter %.jar,$(1)))
+$(call need-disk,$(1))
 $(call need-harness,$(call without-program,$(1)))
 @echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | $(wrap-prose)
 $(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))

@@ -9,6 +9,7 @@ import glomers.bench.flag.ShellWords;
 import glomers.bench.project.Repository;
 import glomers.bench.terminal.CommandText;
 import glomers.broadcast.BroadcastProgram;
+import glomers.broadcast.messages.Gossip;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.NodeProgram;
@@ -479,6 +480,41 @@ final class ScenarioTargetsTest {
     install("g-counter", CounterProgram.class);
     install("unique-ids", UniqueIdsProgram.class);
     assertThat(make(arguments, "DISK=1", "MAELSTROM=" + BENCH)).contains("bench ran");
+  }
+
+  /** Has one step, which uses its disk only if it has no peers. */
+  public static final class ProgramWithSingleDisk {
+    public static void main(String[] commandLine) {
+      var solo =
+          NodeProgram.of(
+              EchoVerbs.Request.class,
+              context -> {
+                if (context.peers().isEmpty()) {
+                  context.journal(Gossip.class, _ -> {});
+                }
+                return new EchoNode(context);
+              });
+      Nodes.run(commandLine, new Step("solo", solo));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3a, bench ran",
+    "3b ARGS=--node-count=1, bench ran",
+    "3b, has no disk. Leave out DISK."
+  })
+  void whether_a_step_has_a_disk_is_decided_for_the_cluster_of_the_scenario(
+      String arguments, String output) throws IOException {
+    installBench(0);
+    install("broadcast", ProgramWithSingleDisk.class);
+    assertThat(make(arguments, "DISK=1")).contains(output);
+  }
+
+  @Test
+  void a_step_whose_query_fails_with_an_unknown_value_gets_no_tuning() throws IOException {
+    install("broadcast", USES_CORE, FAST_BROADCAST.replace("option --probe", "shape"));
+    assertThat(command("3d", "STEP=hub --shape tree")).endsWith("-- --step hub --shape tree");
   }
 
   @Test
