@@ -51,7 +51,7 @@ public record NamedFile(Path path) implements Program {
     return Jars.newerSource(SourceTree.real(path))
         .map(source ->
             PlainText.format(
-                "%s has changed since %s was built, so the nodes run the old code. Build the program again.",
+                "%s has changed since %s was built, so the nodes may run old code. Build the program again.",
                 source.getFileName(), path));
   }
 

@@ -61,7 +61,7 @@ final class StaleJarTest {
         .containsExactly(
             "SumNode.java has changed since "
                 + jar
-                + " was built, so the nodes run the old code. Build the program again.");
+                + " was built, so the nodes may run old code. Build the program again.");
   }
 
   @Test
