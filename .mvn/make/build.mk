@@ -19,30 +19,30 @@ built = target/built-bench target/built-$(1)
 BUILT_MODULES := $(MODULES:%=target/built-%)
 
 # Runs Maven with the given arguments, and then writes the given stamps. Prints only Maven's progress, its errors and the
-# compiler's warnings. Maven would reuse a jar that an interrupted build left incomplete, so an interruption deletes
-# build-inputs.txt, which makes remove-stale-output.sh discard all classes.
+# compiler's warnings. After an interruption, target/interrupted makes remove-stale-output.sh discard incomplete output.
 define build-with
 @mkdir -p target && rm -f $(2) && touch $(2:%=%.start)
-@trap 'rm -f target/build-inputs.txt; exit 130' HUP INT TERM; $(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
+@trap 'touch target/interrupted; exit 130' HUP INT TERM; $(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
 @for stamp in $(2); do touch -r $$stamp.start $$stamp; done
 endef
 
-sources-in = $(filter-out maelstrom-bench/web/%,$(wildcard $(1)/pom.xml $(1)/src $(1)/*/pom.xml $(1)/*/src))
+# The shell expands these patterns.
+sources-in = $(1)/pom.xml $(1)/src $(1)/*/pom.xml $(1)/*/src
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
 # The playground includes the lessons.
 BENCH_SOURCES := $(CORE_SOURCES) $(call sources-in,maelstrom-bench) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
 sources-of = $(CORE_SOURCES) $(call sources-in,$(1))
 
-# Lists the given paths and their contents, except for tests, optionally filtered by an expression of find. Directories are
-# listed too, because deleting a file changes only its directory.
-find-in = $(shell find -L $(1) -path '*/src/test' -prune -o $(2) -print 2> /dev/null)
+# Lists the given paths and their contents, except for tests and the website, optionally filtered by an expression of find.
+# Directories are listed too, because deleting a file changes only its directory.
+find-in = $(shell find -L $(1) \( -path '*/src/test' -o -path 'maelstrom-bench/web/*' \) -prune -o $(2) -print 2> /dev/null)
 
 # These functions take a stamp, its jar and its sources, and detect what make's comparison of modification times cannot.
-# A restored backup has an old modification time, but a new status change time (ctime). Copying a whole checkout also renews
-# every ctime, including that of the stamp's start, which otherwise precedes the jar.
-has-jar = $(call find-in,$(1).start,! -newer $(2))
+# A restored backup has an old modification time, but a new status change time (ctime). In a copy of a built checkout, every
+# file has a new ctime, so only modification times count. The start file shows this: its ctime is later than the jar's build.
+has-jar = $(call find-in,$(2),-perm -u+x -newer $(1).start)
 is-copy = $(call find-in,$(1).start,-cnewer $(2))
-has-changes = $(if $(is-copy),,$(call find-in,$(3),-cnewer $(1).start))
+has-changes = $(call find-in,$(3),$(if $(is-copy),-newer,-cnewer) $(1).start)
 delete-if-outdated = $(and $(wildcard $(1)),$(if $(has-jar),$(has-changes),no jar),$(shell rm -f $(1)))
 $(foreach stamp,target/built target/built-bench,$(call delete-if-outdated,$(stamp),$(BENCH),$(BENCH_SOURCES)))
 $(foreach m,$(MODULES),$(call delete-if-outdated,target/built-$(m),$(call jar-of,$(m)),$(call sources-of,$(m))))
@@ -65,7 +65,7 @@ $(BUILT_MODULES): target/built-%: | need-jdk
 	@echo "Building $*."
 	$(call build-with,package -Dmaven.test.skip --projects $* --also-make,$@)
 
-build: target/built target/built-bench $(BUILT_MODULES)
+build: target/built $(BUILT_MODULES)
 
 PREFIX ?= $(HOME)/.local
 install: build

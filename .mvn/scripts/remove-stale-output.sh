@@ -1,7 +1,7 @@
 #!/bin/sh
 # Deletes the modules' compiled classes and copied resources if a source file has disappeared or a POM has changed since
-# the last build, and those of one module if its sources have changed. Maven would otherwise keep the old files, and put
-# them into the jars. Run it in the workspace's root.
+# the last build. Maven would otherwise keep the old files, and put them into the jars. Also makes Maven compile a module
+# again if its sources have changed, or if its build was interrupted. Run it in the workspace's root.
 #
 # Usage:  remove-stale-output.sh [true]        true means that this build fails on a compiler warning
 set -eu
@@ -21,25 +21,34 @@ lenient='warnings are allowed'
 [ "${1-}" = true ] || echo "$lenient" >> "$inputs.new"
 sort -o "$inputs.new" "$inputs.new"
 
-# Usage: has_changed SOURCES IGNORED_SUBFOLDER
+# Usage: has_changed_outside SOURCES SUBFOLDER
 # Maven misses a source that is older than its class, such as a restored backup, or a file that was saved while javac ran.
 # Their status change time (ctime) is later than the start of the last build. Maven compares resources by their content.
-has_changed() {
+has_changed_outside() {
   [ -n "$(find -L "$1" \( -path "$1/$2" -o -path "$1/main/resources" -o -path "$1/test/resources" \) -prune \
     -o -cnewer "$inputs" -print 2> /dev/null)" ]
+}
+
+# Maven would reuse a class or a jar that an interrupted build has only begun to write.
+may_be_incomplete() {
+  [ -e target/interrupted ] && [ -n "$(find "$1" \( -name '*.class' -o -name '*.jar' \) -newer "$inputs")" ]
 }
 
 removed=$(comm -23 "$inputs" "$inputs.new" 2> /dev/null) || removed=unknown
 for output in ./*/target maelstrom-*/*/target; do
   [ -f "${output%target}pom.xml" ] || continue
-  sources=${output%target}src
-  [ "$output" != ./maelstrom-bench/target ] || sources=maelstrom-bench/cli/src # cli builds into its parent's folder
-  if [ -n "$removed" ] || has_changed "$sources" test; then
+  if [ -n "$removed" ] || may_be_incomplete "$output"; then
     rm -rf "$output/classes" "$output/test-classes" "$output"/generated-*sources "$output/maven-status" \
       "$output/dependency-maven-plugin-markers"
-  elif has_changed "$sources" main; then
-    rm -rf "$output/test-classes"
   fi
   [ -z "$removed" ] || [ "$removed" = "$lenient" ] || rm -rf "$output/site"
+
+  # Without its list of inputs, the compiler plugin compiles all sources. The classes stay, because an IDE may use them.
+  sources=${output%target}src
+  [ "$output" != ./maelstrom-bench/target ] || sources=maelstrom-bench/cli/src # cli builds into its parent's folder
+  lists=$output/maven-status/maven-compiler-plugin
+  if has_changed_outside "$sources" test; then rm -f "$lists"/compile/*/inputFiles.lst; fi
+  if has_changed_outside "$sources" main; then rm -f "$lists"/testCompile/*/inputFiles.lst; fi
 done
 mv "$inputs.new" "$inputs"
+rm -f target/interrupted

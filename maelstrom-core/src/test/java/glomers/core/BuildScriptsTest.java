@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,39 +69,63 @@ class BuildScriptsTest {
     assertThat(keepsOutput(false)).as("when warnings are allowed again").isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "echo/src/main, echo/target/classes echo/target/test-classes",
-    "echo/src/test, echo/target/test-classes",
-    "maelstrom-bench/cli/src/main, maelstrom-bench/target/classes maelstrom-bench/target/test-classes"
-  })
-  void a_source_that_is_older_than_its_class_discards_only_the_classes_of_its_module(
-      String sources, String discarded) throws Exception {
+  /** Runs the script for the first time, in a workspace with two modules. */
+  private void startBuild() throws Exception {
     for (String module : List.of(".", "echo", "maelstrom-bench", "maelstrom-bench/cli")) {
       write(module + "/pom.xml", "");
     }
-    Path source = write(sources + "/java/Node.java", "");
     run("scripts/remove-stale-output.sh", "false");
-    List<String> outputs =
-        List.of(
-            "echo/target/classes",
-            "echo/target/test-classes",
-            "maelstrom-bench/target/classes",
-            "maelstrom-bench/target/test-classes");
-    for (String output : outputs) {
-      write(output + "/Node.class", "");
+  }
+
+  /** Writes a file at a later time than the build's start, however coarse the clock is. */
+  private Path writeLater(String name) throws IOException {
+    FileTime start = Files.getLastModifiedTime(root.resolve("target/build-inputs.txt"));
+    while (Files.getLastModifiedTime(write(name, "")).compareTo(start) <= 0) {
+      Thread.onSpinWait();
+    }
+    return root.resolve(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo/src/main, echo, compile",
+    "echo/src/test, echo, testCompile",
+    "maelstrom-bench/cli/src/main, maelstrom-bench, compile"
+  })
+  void a_source_that_is_older_than_its_class_repeats_only_its_own_compilation(
+      String sources, String module, String goal) throws Exception {
+    String list = "%s/target/maven-status/maven-compiler-plugin/%s/default/inputFiles.lst";
+    write(sources + "/java/Node.java", "");
+    startBuild();
+    List<Path> outputs = new ArrayList<>();
+    for (String each : List.of("echo", "maelstrom-bench")) {
+      outputs.add(write(list.formatted(each, "compile"), ""));
+      outputs.add(write(list.formatted(each, "testCompile"), ""));
+      outputs.add(write(each + "/target/classes/Node.class", ""));
     }
 
-    FileTime built = Files.getLastModifiedTime(root.resolve("target/build-inputs.txt"));
-    do { // until the file system's clock has advanced
-      Files.writeString(source, "restored");
-    } while (Files.getLastModifiedTime(source).compareTo(built) <= 0);
-    Files.setLastModifiedTime(source, FileTime.fromMillis(0));
+    Files.setLastModifiedTime(writeLater(sources + "/java/Node.java"), FileTime.fromMillis(0));
     run("scripts/remove-stale-output.sh", "false");
 
     assertThat(outputs)
-        .filteredOn(output -> Files.notExists(root.resolve(output)))
-        .containsExactly(discarded.split(" "));
+        .filteredOn(Files::notExists)
+        .containsExactly(root.resolve(list.formatted(module, goal)));
+  }
+
+  @Test
+  void an_interruption_discards_only_the_classes_of_the_modules_that_were_being_built()
+      throws Exception {
+    startBuild();
+    Path incomplete = write("echo/target/classes/old.txt", "");
+    Path site = write("echo/target/site/index.html", "");
+    writeLater("echo/target/echo-1.jar");
+    Path marker = write("target/interrupted", "");
+
+    assertThat(keepsOutput()).as("of another module").isTrue();
+
+    assertThat(incomplete).doesNotExist();
+    assertThat(marker).doesNotExist();
+    assertThat(site).exists();
   }
 
   @ParameterizedTest

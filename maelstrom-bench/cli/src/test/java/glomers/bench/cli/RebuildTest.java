@@ -11,6 +11,8 @@ import glomers.bench.project.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +38,6 @@ final class RebuildTest {
   /** Copies the sources into the jars as comments, and then runs the script during-build once. */
   private static final String MAVEN =
       """
-      #!/bin/sh
       case $* in
         *maelstrom-bench/cli*) modules=maelstrom-bench ;;
         *--projects*) modules=$(echo "$*" | sed 's/.*--projects //; s/ .*//') ;;
@@ -61,7 +62,7 @@ final class RebuildTest {
     for (String tool : List.of("chmod", "mv")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
-    clone.writeExecutable("bin/mvn", MAVEN);
+    clone.writeExecutable("bin/mvn", "#!/bin/sh\n" + TICK + MAVEN);
     for (String source : List.of(SOLUTION, CORE_SOURCE, BENCH_SOURCE)) {
       clone.write(source, "old\n");
     }
@@ -90,7 +91,9 @@ final class RebuildTest {
   }
 
   private void assertMakeBuildsOnce(Edit edit, String text) throws IOException {
-    assertThat(make(edit.target)).doesNotContain("Error");
+    String output = make(edit.target);
+    assertThat(output).doesNotContain("Error");
+    assertThat(output.lines().filter(line -> line.startsWith("Building"))).doesNotHaveDuplicates();
     for (String jar : edit.jars) {
       assertThat(clone.root().resolve(jar)).content().contains(text);
     }
@@ -133,6 +136,14 @@ final class RebuildTest {
     assertMakeBuildsOnce(edit, "old");
   }
 
+  @Test
+  void a_jar_that_another_build_left_without_its_launcher_is_built_again() throws IOException {
+    make("3b");
+    run("rm " + BENCH + "; echo incomplete > " + BENCH);
+
+    assertMakeBuildsOnce(new Edit("3b", BENCH_SOURCE, List.of(BENCH)), "old");
+  }
+
   @ParameterizedTest
   @CsvSource({"3b", "build", "simulate"})
   void a_failed_build_is_repeated_even_if_no_source_has_changed(String target) throws IOException {
@@ -144,15 +155,14 @@ final class RebuildTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"exit, true", "kill $PPID; exit, false"})
-  void only_an_interrupted_build_discards_the_output_of_maven(String end, boolean isKept)
+  @CsvSource({"exit, false", "kill $PPID; exit, true"})
+  void only_an_interrupted_build_marks_its_output_as_incomplete(String end, boolean isMarked)
       throws IOException {
-    Path inputs = clone.write("target/build-inputs.txt", "");
     clone.write("during-build", end);
 
     assertThat(make("3b")).contains("Error").doesNotContain(MAELSTROM_RAN);
 
-    assertThat(Files.exists(inputs)).isEqualTo(isKept);
+    assertThat(Files.exists(clone.root().resolve("target/interrupted"))).isEqualTo(isMarked);
     assertThat(make("3b")).containsSubsequence("Building the bench", MAELSTROM_RAN);
   }
 
@@ -163,9 +173,19 @@ final class RebuildTest {
   }
 
   @Test
+  void always_make_does_not_replace_the_bench_that_the_complete_build_has_trained()
+      throws IOException {
+    assertThat(make("--always-make build"))
+        .contains("Building all programs")
+        .doesNotContain("Building the bench");
+  }
+
+  @Test
   void the_complete_build_is_repeated_after_another_build_of_the_bench() throws IOException {
     make("build");
-    run("touch " + BENCH);
+    // The make of macOS compares whole seconds.
+    Instant later = Instant.now().plusSeconds(2);
+    Files.setLastModifiedTime(clone.root().resolve(BENCH), FileTime.from(later));
     assertThat(make("build")).containsOnlyOnce("Building").contains("Building all programs");
   }
 
