@@ -105,7 +105,7 @@ endef
 need-step = $(if $(selects-our-step),@sh .mvn/scripts/steps.sh check $(call module-of,$@) $(call quoted,$(firstword $(STEP))))
 
 # Stops if DISK=1 would pass --data to a step that rejects it. Takes the scenario's flags. Maelstrom starts 5 nodes by default.
-node-count = $(lastword $(patsubst --node-count=%,%,$(filter --node-count=%,$(subst --node-count ,--node-count=,$(1) $(tool-args)))))
+node-count = $(lastword $(patsubst --node-count=%,%,$(filter --node-count=%,$(subst --node-count ,--node-count=,$(strip $(1) $(tool-args))))))
 need-disk = $(if $(and $(call has-disk,$@),$(if $(has-other-program),,$(filter $(call jar-of,$(call module-of,$@)),$(1)))),\
 	@sh .mvn/scripts/steps.sh disk $(call module-of,$@) $(or $(node-count),5) $(call node-options,$@) $(node-args))
 

@@ -45,8 +45,9 @@ case $action in
     grep -q '^unknown ' "$saved" || exit 0
     scratch=$module/target/probe
     mkdir -p "$scratch" && trap 'rm -rf "$scratch"' EXIT
-    # A step may use its disk only in a cluster of some size, so this query sends the scenario's init. The launcher reads
-    # that input because the second --probe gives the first a value.
+    # A step may use its disk only in a cluster of some size, so this query sends the scenario's init. The launcher rejects an
+    # option without a value before it reads any input, so this query passes --probe twice, as an option and as its value.
+    # first_error appends the second --probe.
     ids=$(awk -v count="$1" 'BEGIN { for (i = 1; i < count + 0; i++) printf ",\"n%d\"", i }')
     shift
     input=$scratch/init.json

@@ -500,15 +500,16 @@ final class ScenarioTargetsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3a, bench ran",
-    "3b ARGS=--node-count=1, bench ran",
-    "3b, has no disk. Leave out DISK."
+    "3a, ARGS=, bench ran",
+    "3b, ARGS=--node-count=1, bench ran",
+    "3b, ARGS=--node-count  1, bench ran",
+    "3b, ARGS=, has no disk. Leave out DISK."
   })
   void whether_a_step_has_a_disk_is_decided_for_the_cluster_of_the_scenario(
-      String arguments, String output) throws IOException {
+      String target, String variable, String output) throws IOException {
     installBench(0);
     install("broadcast", ProgramWithSingleDisk.class);
-    assertThat(make(arguments, "DISK=1")).contains(output);
+    assertThat(make(target, "DISK=1", variable)).contains(output);
   }
 
   @Test
