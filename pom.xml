@@ -402,7 +402,7 @@
       </plugin>
       <!--
         Maven keeps the copies of deleted resources, and ignores changed compiler options and a changed source that is older than
-        its class. No standard plugin notices all three, so this script makes Maven replace the outdated output.
+        its class. No standard plugin notices all three, so this script discards the outdated output.
       -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

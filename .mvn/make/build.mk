@@ -26,7 +26,7 @@ define build-with
 @for stamp in $(2); do touch -r $$stamp.start $$stamp; done
 endef
 
-# The shell expands these patterns.
+# The shell expands these patterns, because the wildcard function of make 3.81 crashes on them with a recent glibc.
 sources-in = $(1)/pom.xml $(1)/src $(1)/*/pom.xml $(1)/*/src
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
 # The playground includes the lessons.
@@ -38,8 +38,11 @@ sources-of = $(CORE_SOURCES) $(call sources-in,$(1))
 find-in = $(shell find -L $(1) \( -path '*/src/test' -o -path 'maelstrom-bench/web/*' \) -prune -o $(2) -print 2> /dev/null)
 
 # These functions take a stamp, its jar and its sources, and detect what make's comparison of modification times cannot.
-# A restored backup has an old modification time, but a new status change time (ctime). In a copy of a built checkout, every
-# file has a new ctime, so only modification times count. The start file shows this: its ctime is later than the jar's build.
+#
+#   has-jar       The jar was written after the build's start. It is complete only once it is executable.
+#   is-copy       The whole checkout was copied after the build, which gave every file a new status change time (ctime).
+#   has-changes   A source has changed since the build's start. Only the ctime reveals a restored backup.
+#                 In a copy, only modification times are compared.
 has-jar = $(call find-in,$(2),-perm -u+x -newer $(1).start)
 is-copy = $(call find-in,$(1).start,-cnewer $(2))
 has-changes = $(call find-in,$(3),$(if $(is-copy),-newer,-cnewer) $(1).start)

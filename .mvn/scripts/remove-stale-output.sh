@@ -1,7 +1,7 @@
 #!/bin/sh
 # Deletes the modules' compiled classes and copied resources if a source file has disappeared or a POM has changed since
-# the last build. Maven would otherwise keep the old files, and put them into the jars. Also makes Maven compile a module
-# again if its sources have changed, or if its build was interrupted. Run it in the workspace's root.
+# the last build. Maven would otherwise keep the old files, and put them into the jars. Also deletes the classes of a module
+# if its sources have changed, or if its build was interrupted. Run it in the workspace's root.
 #
 # Usage:  remove-stale-output.sh [true]        true means that this build fails on a compiler warning
 set -eu
@@ -37,18 +37,19 @@ may_be_incomplete() {
 removed=$(comm -23 "$inputs" "$inputs.new" 2> /dev/null) || removed=unknown
 for output in ./*/target maelstrom-*/*/target; do
   [ -f "${output%target}pom.xml" ] || continue
-  if [ -n "$removed" ] || may_be_incomplete "$output"; then
-    rm -rf "$output/classes" "$output/test-classes" "$output"/generated-*sources "$output/maven-status" \
-      "$output/dependency-maven-plugin-markers"
-  fi
-  [ -z "$removed" ] || [ "$removed" = "$lenient" ] || rm -rf "$output/site"
-
-  # Without its list of inputs, the compiler plugin compiles all sources. The classes stay, because an IDE may use them.
   sources=${output%target}src
   [ "$output" != ./maelstrom-bench/target ] || sources=maelstrom-bench/cli/src # cli builds into its parent's folder
-  lists=$output/maven-status/maven-compiler-plugin
-  if has_changed_outside "$sources" test; then rm -f "$lists"/compile/*/inputFiles.lst; fi
-  if has_changed_outside "$sources" main; then rm -f "$lists"/testCompile/*/inputFiles.lst; fi
+  is_stale=false
+  if [ -n "$removed" ] || may_be_incomplete "$output"; then is_stale=true; fi
+
+  # A mere recompilation would keep the classes that Maven has not recorded, such as those of an IDE.
+  if $is_stale || has_changed_outside "$sources" test; then
+    rm -rf "$output/classes" "$output/generated-sources" "$output"/maven-status/*/compile "$output/dependency-maven-plugin-markers"
+  fi
+  if $is_stale || has_changed_outside "$sources" main; then
+    rm -rf "$output/test-classes" "$output/generated-test-sources" "$output"/maven-status/*/testCompile
+  fi
+  [ -z "$removed" ] || [ "$removed" = "$lenient" ] || rm -rf "$output/site"
 done
 mv "$inputs.new" "$inputs"
 rm -f target/interrupted

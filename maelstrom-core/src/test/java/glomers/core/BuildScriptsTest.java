@@ -88,20 +88,18 @@ class BuildScriptsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "echo/src/main, echo, compile",
-    "echo/src/test, echo, testCompile",
-    "maelstrom-bench/cli/src/main, maelstrom-bench, compile"
+    "echo/src/main, echo/target/classes",
+    "echo/src/test, echo/target/test-classes",
+    "maelstrom-bench/cli/src/main, maelstrom-bench/target/classes"
   })
-  void a_source_that_is_older_than_its_class_repeats_only_its_own_compilation(
-      String sources, String module, String goal) throws Exception {
-    String list = "%s/target/maven-status/maven-compiler-plugin/%s/default/inputFiles.lst";
+  void a_source_that_is_older_than_its_class_discards_only_the_classes_of_its_source_folder(
+      String sources, String discarded) throws Exception {
     write(sources + "/java/Node.java", "");
     startBuild();
     List<Path> outputs = new ArrayList<>();
-    for (String each : List.of("echo", "maelstrom-bench")) {
-      outputs.add(write(list.formatted(each, "compile"), ""));
-      outputs.add(write(list.formatted(each, "testCompile"), ""));
-      outputs.add(write(each + "/target/classes/Node.class", ""));
+    for (String module : List.of("echo", "maelstrom-bench")) {
+      outputs.add(write(module + "/target/classes/Node.class", ""));
+      outputs.add(write(module + "/target/test-classes/Node.class", ""));
     }
 
     Files.setLastModifiedTime(writeLater(sources + "/java/Node.java"), FileTime.fromMillis(0));
@@ -109,7 +107,7 @@ class BuildScriptsTest {
 
     assertThat(outputs)
         .filteredOn(Files::notExists)
-        .containsExactly(root.resolve(list.formatted(module, goal)));
+        .containsExactly(root.resolve(discarded + "/Node.class"));
   }
 
   @Test
