@@ -86,11 +86,7 @@ final class LessonPage {
       Markdown.comment(block, "write: ").ifPresent(parts -> block.insertAfter(exercise(parts)));
     }
     solutionsHeading.ifPresent(this::foldEnding);
-    // Released links point to these two anchors.
-    String html =
-        Markdown.toHtml(document, links)
-            .replaceFirst("<figure ", "<figure id=\"try-it\" ")
-            .replaceFirst("<div class=\"exercise\"", "$0 id=\"write-it\"");
+    String html = Markdown.toHtml(document, links);
     return String.format(
         Locale.ROOT,
         PAGE,

@@ -54,18 +54,6 @@ final class RepositoryPages {
     return address(file);
   }
 
-  /** Adds the file or folder that has this address, if the repository contains one. */
-  void publishFileAt(String address) {
-    String path = address.replaceFirst("\\.html$", "");
-    String readme = path.replaceFirst("index$", "README.md");
-    Stream.of(path, "." + path, path + ".md", readme, path.replaceFirst("/index$", ""))
-        .map(repository::resolve)
-        .filter(file -> Files.exists(file) && isPublishable(file))
-        .filter(file -> address(file).equals(address))
-        .findFirst()
-        .ifPresent(this::publish);
-  }
-
   /**
    * Publishes the target of a link in a Markdown file, and returns the link for the site. The
    * result is empty if the target cannot be published.

@@ -87,7 +87,7 @@ public final class Site {
         "site.js",
         String.join("\n", PlayPage.clusterScripts())
             + PlayPage.asset("worker.js")
-            + own("moved.js", "navigation.js", "progress.js", "manual.js", "lesson.js"));
+            + own("navigation.js", "progress.js", "manual.js", "lesson.js"));
     write("search.js", resource(BUNDLES + "search.js"));
     write("icon.svg", own("icon.svg"));
     for (String font : List.of("inter", "jetbrains-mono", "source-serif-4")) {
@@ -108,10 +108,7 @@ public final class Site {
 
     course.forEach(lesson -> pages.publish(repository.resolve(lesson.path())));
     pages.publish(repository.resolve("README.md"));
-    Redirects redirects = new Redirects(own("released-addresses.txt"));
-    redirects.addresses().stream().map(redirects::currentAddress).forEach(pages::publishFileAt);
     pages.writeAll();
-    redirects.write(site);
   }
 
   private void write(String address, String text) throws IOException {

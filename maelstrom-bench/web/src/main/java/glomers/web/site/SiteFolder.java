@@ -4,27 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashSet;
-import java.util.Set;
 
-/** The output folder. It records what this build writes, because earlier builds leave files. */
-final class SiteFolder {
-
-  private final Path path;
-  private final Set<String> addresses = new HashSet<>();
-
-  SiteFolder(Path path) {
-    this.path = path;
-  }
-
-  Path path() {
-    return path;
-  }
-
-  /** Returns the addresses that have been written so far. */
-  Set<String> addresses() {
-    return Set.copyOf(addresses);
-  }
+/** The output folder. */
+record SiteFolder(Path path) {
 
   void write(String address, String text) throws IOException {
     Files.writeString(create(address), text);
@@ -41,7 +23,6 @@ final class SiteFolder {
   private Path create(String address) throws IOException {
     Path file = path.resolve(address);
     Files.createDirectories(file.getParent());
-    addresses.add(address);
     return file;
   }
 }

@@ -73,14 +73,6 @@ final class ManualTest {
   }
 
   @Test
-  void the_address_of_a_section_that_moved_leads_to_its_new_place() throws Exception {
-    Page page = open("maelstrom-bench/index.html");
-    page.evaluate("location.hash = 'when-a-seed-fails'");
-    page.waitForURL("**/docs/failing-seeds.html");
-    assertThat(site.text("h1")).isEqualTo("Reproducing a failure");
-  }
-
-  @Test
   void a_lesson_has_a_search_that_ranks_the_definition_of_a_term_first() throws Exception {
     Page page = open("broadcast/index.html");
     page.fill("#search", "CRDT");

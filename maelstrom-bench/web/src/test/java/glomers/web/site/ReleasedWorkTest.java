@@ -71,7 +71,7 @@ final class ReleasedWorkTest {
     assertThat(site.run("byId('continue').getAttribute('href')")).isEqualTo("tutorial.html#3c");
 
     for (String[] link : new String[][] {{"", "3b"}, {"#5b", "5b"}, {"#6", "6a"}}) {
-      site.open("write.html" + link[0]);
+      site.open("tutorial.html" + link[0]);
       site.await(".CodeMirror", "My program for " + link[1]);
       assertThat(tutorial.page().url()).endsWith("/tutorial.html#" + link[1]);
     }

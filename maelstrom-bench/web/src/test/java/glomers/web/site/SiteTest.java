@@ -160,7 +160,7 @@ final class SiteTest {
     assertThat(visibleText()).doesNotContain("$ make", "STEP=");
     assertThat(count("details :is(h2, .cluster, .exercise), details:not(.section) h3")).isZero();
     assertThat(count(".cluster figcaption")).isEqualTo(count(".cluster")).isPositive();
-    assertThat(count("#try-it, #write-it, #solutions")).as("released anchors").isEqualTo(3);
+    assertThat(count("#solutions")).isEqualTo(1);
     String targets = "[...document.querySelectorAll('.actions a')].map(a => a.hash.slice(1))";
     assertThat(browser.evaluate(targets + ".join(' ')").asString())
         .as("the exercises within the lesson, and then the closing exercise")
@@ -168,15 +168,12 @@ final class SiteTest {
   }
 
   @Test
-  void raft_is_the_last_lesson_and_its_former_anchors_lead_to_it() throws InterruptedException {
+  void raft_is_the_last_lesson() throws InterruptedException {
     browser.open(SITE.resolve("kafka-log/raft.html"));
     assertThat(visibleText())
         .containsSubsequence("Lesson 7 of 7", "Concepts", "Leader election", "Previous lesson")
         .doesNotContain("$ make", "Your turn");
     assertThat(count(".outline .passed")).isZero();
-
-    browser.open(SITE.resolve("kafka-log/index.html"));
-    assertThat(count("#leader-election[href$=\"raft.html#leader-election\"]")).isEqualTo(1);
   }
 
   @Test
