@@ -59,13 +59,6 @@
   </dependencies>
 
   <profiles>
-    <!-- `make artifacts`: keeps the earlier coordinates of `runtimes` resolving. -->
-    <profile>
-      <id>release</id>
-      <modules>
-        <module>runtimes/relocation.xml</module>
-      </modules>
-    </profile>
     <!-- `make site`. -->
     <profile>
       <id>site</id>

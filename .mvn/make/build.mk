@@ -112,7 +112,7 @@ REPOSITORY := local/gossip-glomers
 artifacts: need-jdk
 	$(MVN) --quiet deploy -Prelease $(only-api) -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
 		-DaltDeploymentRepository=$(call quoted,libraries::file:$(ARTIFACTS)) \
-		--projects maelstrom-bench/cli,:maelstrom-wasm --also-make
+		--projects maelstrom-bench/cli --also-make
 	@echo "The libraries are in $(ARTIFACTS). To use them, add the following to your POM:"
 	@echo "  <repositories><repository><id>glomers</id><url>file://$(ARTIFACTS)</url></repository></repositories>"
 	@echo "  <dependency><groupId>glomers</groupId><artifactId>maelstrom-core</artifactId><version>$$(.ci/version)</version></dependency>"

@@ -22,6 +22,6 @@ public final class CounterProgram {
         Step.strict("sum", Wiring.sum(SumNode::new)),
         Step.strict("g-counter", Wiring.gCounter(GCounterNode::new)),
         Step.strict("turns", Wiring.turns(TurnsNode::new)),
-        Step.strict("quiescent", Wiring.quiescent(QuiescentNode::new)).formerly("deltas"));
+        Step.strict("quiescent", Wiring.quiescent(QuiescentNode::new)));
   }
 }

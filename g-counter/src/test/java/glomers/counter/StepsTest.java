@@ -16,9 +16,7 @@ import glomers.core.message.CounterVerbs.Read;
 import glomers.core.message.CounterVerbs.ReadOk;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.Message;
-import glomers.core.runtime.Nodes;
 import glomers.core.testing.NodeDriver;
-import glomers.counter.quiescent.QuiescentNode;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -117,12 +115,6 @@ class StepsTest {
     cluster.linkFaults(/* loss= */ 0, /* duplication= */ 0);
     cluster.run(ROUND);
     assertThat(readAll(cluster)).containsOnly(11L);
-  }
-
-  @Test
-  void the_last_step_is_still_available_under_its_former_name() {
-    assertThat(Nodes.programOf(CounterProgram::main, "--step", "deltas").peerMessageType())
-        .isEqualTo(QuiescentNode.Gossip.class);
   }
 
   @ParameterizedTest(name = "{0}, adding {1}")

@@ -46,7 +46,6 @@ final class Wiring {
         Request.class,
         PeerMessage.class,
         (context, options) -> {
-          ignore(options, "--segment-entries");
           var node = newNode.create(context, Topics.maxPollRecords(options));
           var meter = new LogMeter(node.log, node.committed, Optional.empty(), false);
           return new MemoryLimit<>(context, options, node, meter);
@@ -78,7 +77,6 @@ final class Wiring {
             Request.class,
             ClocksNode.Update.class,
             (context, options) -> {
-              ignore(options, "--segment-entries");
               var node = newNode.create(context, Topics.maxPollRecords(options));
               var meter = new LogMeter(node.log, node.committed, Optional.of(node.replies), true);
               return new MemoryLimit<>(context, options, node, meter);
@@ -92,8 +90,6 @@ final class Wiring {
             Request.class,
             LeaderNode.Protocol.class,
             (context, options) -> {
-              ignore(
-                  options, "--segment-entries", "--heartbeat-millis", "--election-timeout-millis");
               Duration linger =
                   Duration.ofMillis(Math.max(1, options.number("--linger-millis", 6, 0)));
               var leader = newNode.create(context, Topics.maxPollRecords(options), linger);
@@ -111,12 +107,5 @@ final class Wiring {
             MemoryLimit.around(newNode, InstrumentedRaftNode::meter))
         .promising(Guarantees::raft)
         .tunedBy(LINGER, MAX_POLL, MAX_MESSAGE, SEGMENT);
-  }
-
-  /** Accepts options that only {@code raft} uses, because earlier releases accepted them. */
-  private static void ignore(Options options, String... names) {
-    for (String name : names) {
-      options.text(name, "");
-    }
   }
 }

@@ -101,17 +101,6 @@ class StepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"linger, leader", "elections, raft", "pre-vote, raft", "recovery, raft"})
-  void former_step_names_map_to_current_steps(String former, String step) {
-    assertThat(step(former).program().peerMessageType())
-        .isEqualTo(step(step).program().peerMessageType());
-    String[] options = {
-      "--linger-millis", "5000", "--heartbeat-millis", "50", "--election-timeout-millis", "500"
-    };
-    step(former).nodes(1).options(options).startWithoutWaiting();
-  }
-
-  @ParameterizedTest
   @ValueSource(strings = {"list", "lin-kv", "owner", "clocks", "leader", "raft"})
   void a_committed_offset_only_grows_and_an_unknown_key_has_none(String step) {
     Scenario log = step(step).nodes(1).start();
@@ -227,12 +216,6 @@ class StepsTest {
     IntStream.of(7, 8, 9).forEach(message -> node.request(sendOf("k", message)));
 
     assertThat(node.messages("k")).containsExactly(7, 8);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"list", "clocks", "leader"})
-  void an_option_of_an_earlier_release_is_still_accepted(String step) {
-    assertThat(step(step).options("--segment-entries", "5").startOnly("n0").poll("k")).isEmpty();
   }
 
   @ParameterizedTest

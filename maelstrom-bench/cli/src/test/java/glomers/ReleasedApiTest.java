@@ -3,14 +3,12 @@ package glomers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.tdk.signaturetest.Setup;
-import com.sun.tdk.signaturetest.SignatureTest;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,16 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks the API that {@code docs/api.md} lists. SigTest compares it with the signatures of the
- * latest release, which are in {@code released/api}.
- */
+/** Checks that {@code docs/api.md} lists a self-contained API. SigTest extracts its signatures. */
 @Tag("integration")
 final class ReleasedApiTest {
-
-  private static final Path FILES = Path.of("src/test/resources/released/api");
-  private static final Path RELEASED = FILES.resolve("signatures.sig");
-  private static final Path RELEASED_SEALED = FILES.resolve("sealed.txt");
 
   /** A row of the page's table: artifact, package, and types. */
   private static final Pattern ROW =
@@ -52,24 +43,6 @@ final class ReleasedApiTest {
     StringWriter log = new StringWriter();
     setup.run(arguments(current), new PrintWriter(log), null);
     assertThat(setup.isPassed()).as("%s", log).isTrue();
-  }
-
-  @Test
-  void every_released_signature_is_still_part_of_the_api() throws Exception {
-    SignatureTest comparison = new SignatureTest();
-    StringWriter log = new StringWriter();
-    comparison.run(arguments(RELEASED, "-Static", "-Backward"), new PrintWriter(log), null);
-    assertThat(comparison.isPassed())
-        .as("Keep each released signature as a @Deprecated adapter.%n%s", log)
-        .isTrue();
-    assertThat(typesIn(current)).containsAll(typesIn(RELEASED));
-    assertThat(sealedTypesIn(RELEASED))
-        .as("A released switch or record pattern would no longer compile.")
-        .containsExactlyElementsOf(Files.readAllLines(RELEASED_SEALED));
-    if (Boolean.getBoolean("released.add")) {
-      Files.copy(current, RELEASED, StandardCopyOption.REPLACE_EXISTING);
-      Files.write(RELEASED_SEALED, sealedTypesIn(current));
-    }
   }
 
   @Test
@@ -106,22 +79,6 @@ final class ReleasedApiTest {
         .hasContent(filter);
   }
 
-  @Test
-  void a_workload_that_implements_newClient_still_compiles_and_finds_a_bug() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--class-path",
-                System.getProperty("java.class.path"),
-                FILES.resolveSibling("programs/WorkloadTests.java").toString())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes());
-    assertThat(process.waitFor()).as(output).isZero();
-    assertThat(output).endsWith("[duplicate-id]\n");
-  }
-
   /**
    * Returns the page's entries: qualified class names, and {@code package.*} for whole packages.
    */
@@ -140,13 +97,13 @@ final class ReleasedApiTest {
   }
 
   /** Returns SigTest's arguments for the listed types, on a class path without test classes. */
-  private static String[] arguments(Path file, String... options) throws IOException {
+  private static String[] arguments(Path file) throws IOException {
     String classPath =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> !entry.matches(".*(test-classes|-tests\\.jar|sigtest-maven-plugin.*)"))
             .collect(Collectors.joining(File.pathSeparator));
-    List<String> arguments = new ArrayList<>(List.of(options));
-    arguments.addAll(List.of("-BootCP", "-Classpath", classPath, "-FileName", file.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("-BootCP", "-Classpath", classPath, "-FileName", file.toString()));
     for (String entry : listedTypes()) {
       arguments.add(entry.endsWith(".*") ? "-PackageWithoutSubpackages" : "-Package");
       arguments.add(entry.replace(".*", ""));
@@ -158,20 +115,5 @@ final class ReleasedApiTest {
   private static List<String> typesIn(Path signatures) throws IOException {
     String text = Files.readString(signatures);
     return OUR_TYPE.matcher(text).results().map(MatchResult::group).distinct().sorted().toList();
-  }
-
-  /** Lists each sealed type's cases and their record components, which SigTest does not compare. */
-  private static List<String> sealedTypesIn(Path signatures) throws Exception {
-    List<String> lines = new ArrayList<>();
-    for (String name : typesIn(signatures)) {
-      Class<?> type = Class.forName(name, false, ReleasedApiTest.class.getClassLoader());
-      if (type.isSealed() && !type.isEnum()) {
-        for (Class<?> each : type.getPermittedSubclasses()) {
-          String components = each.isRecord() ? Arrays.toString(each.getRecordComponents()) : "";
-          lines.add(name + " permits " + each.getName() + components);
-        }
-      }
-    }
-    return lines.stream().sorted().toList();
   }
 }

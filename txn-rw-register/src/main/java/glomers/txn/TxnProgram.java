@@ -24,6 +24,6 @@ public final class TxnProgram {
         Step.strict("read-committed", Wiring.readCommitted(ReadCommittedNode::new)),
         Step.strict("optimistic", Wiring.optimistic(OptimisticNode::new)),
         Step.strict("whole-state", Wiring.wholeState(WholeStateNode::new)),
-        Step.strict("deltas", Wiring.deltas(DeltaTxnNode::new)).formerly("causal"));
+        Step.strict("deltas", Wiring.deltas(DeltaTxnNode::new)));
   }
 }

@@ -80,10 +80,10 @@ class SlowNetworkTest {
   @Tag("integration")
   @ParameterizedTest
   @CsvSource({"3, n0", "3, n1", "5, n1"})
-  void consecutive_sends_of_the_largest_value_succeed(int nodes, String node) {
+  void consecutive_sends_of_8_mib_succeed(int nodes, String node) {
     start(nodes, /* latencyMillis= */ 1);
     for (int sent = 1; sent <= 4; sent++) {
-      sendBytes(node, (int) WireSize.MAX_VALUE_BYTES);
+      sendBytes(node, 8 << 20);
       for (int millis = 0; millis < 5_000 && replies.size() < sent; millis++) {
         runMillis(1);
       }

@@ -12,5 +12,5 @@ void main(String[] options) {
   Nodes.run(options,
       new Step("plain", NodeProgram.of(Request.class, context -> counting(context, context.self()))),
       new Step("better", NodeProgram.of(Request.class, context -> counting(context, context.incarnation()))
-          .promising(Promises.DEFAULTS.survivingAllBut().underKills(Down.ALL, Durability.CLUSTER))));
+          .promising(Promises.DEFAULTS.toleratingStandardFaults().underKills(Down.ALL, Durability.CLUSTER))));
 }

@@ -5,7 +5,7 @@ import glomers.core.message.UniqueIdsVerbs.*;
 import glomers.core.node.NodeProgram;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Runs MyWorkload, which implements newClient(), against a correct node and a broken one. */
+/** Runs MyWorkload against a correct node and a broken one. */
 void main() {
   Workloads.register("my-ids", options -> new MyWorkload(), "generate");
   Seeds seeds = Seeds.of(TestOptions.defaults("my-ids", 3), 1);

@@ -58,24 +58,6 @@ public final class VersionVector {
     return true;
   }
 
-  /** Returns a new vector in which each counter is the minimum of both vectors. */
-  public VersionVector meet(VersionVector other) {
-    VersionVector meet = new VersionVector();
-    counts.forEach((log, count) -> meet.raise(log, Math.min(count, other.get(log))));
-    return meet;
-  }
-
-  /** Returns a new vector with only the counters that are higher here than in {@code other}. */
-  public VersionVector beyond(VersionVector other) {
-    VersionVector beyond = new VersionVector();
-    counts.forEach((log, count) -> {
-      if (count > other.get(log)) {
-        beyond.raise(log, count);
-      }
-    });
-    return beyond;
-  }
-
   /** Returns an independent copy. */
   public VersionVector copy() {
     VersionVector copy = new VersionVector();

@@ -55,34 +55,6 @@ public final class Values {
     expect(JsonToken.START_OBJECT, in);
   }
 
-  /**
-   * Reads the string value of an object's first key, which must equal {@code key}.
-   *
-   * @deprecated Used only by codecs that the first release generated.
-   */
-  @Deprecated
-  public static String readFirst(String key, JsonParser in) {
-    if (!key.equals(in.nextName())) {
-      throw irregular(in);
-    }
-    in.nextToken();
-    return readString(in);
-  }
-
-  /**
-   * Parses an object key as an integer.
-   *
-   * @deprecated Used only by codecs that the first release generated.
-   */
-  @Deprecated
-  public static long toLong(String key, JsonParser in) {
-    try {
-      return Long.parseLong(key);
-    } catch (NumberFormatException e) {
-      throw irregular(in);
-    }
-  }
-
   /** Reads a 64-bit integer. */
   public static long readLong(JsonParser in) {
     expect(JsonToken.VALUE_NUMBER_INT, in);

@@ -3,7 +3,6 @@ package glomers.core.log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import java.util.stream.LongStream;
 
 /**
  * One node's copy of a log that a leader replicates.
@@ -60,12 +59,6 @@ public final class ReplicatedLog<E> {
   public ReplicatedLog(MessageLog<E> applied, ToLongFunction<E> termOf) {
     this.applied = applied;
     this.termOf = termOf;
-  }
-
-  /** Returns the highest index that a majority has reached, given one index per node. */
-  public static long reachedByMajority(LongStream indexes) {
-    long[] sorted = indexes.sorted().toArray();
-    return sorted[(sorted.length - 1) / 2];
   }
 
   /** Adds a listener. Listeners are called in the order in which they were added. */

@@ -38,9 +38,6 @@ public final class WireSize {
   /** The size at which a node should stop adding entries to a batched peer message. */
   public static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-  /** The largest size that {@link glomers.core.node.RequestFailed#ifTooLarge} accepts. */
-  public static final long MAX_VALUE_BYTES = 8 << 20;
-
   /** The assumed throughput of a busy machine, including serialization, transfer and parsing. */
   private static final int BYTES_PER_MILLISECOND = 4 << 10;
 

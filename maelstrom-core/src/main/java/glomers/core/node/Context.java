@@ -1,8 +1,6 @@
 package glomers.core.node;
 
 import glomers.core.message.Body;
-import glomers.core.message.Fingerprint;
-import glomers.core.message.HeapSize;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import java.time.Duration;
@@ -86,9 +84,7 @@ public interface Context {
    *     implements, and still open its old journals
    * @param stored receives each stored record, in the order in which they were written
    */
-  default <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored) {
-    return Journal.none();
-  }
+  <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored);
 
   /**
    * Opens the node's archive. It is a file if the node has opened a {@link #journal} on disk, and
@@ -97,37 +93,22 @@ public interface Context {
    *
    * @param type the block type, a record with a {@code @JsonTypeName}
    */
-  default <B extends PeerMessage> Archive<B> archive(Class<B> type) {
-    throw new UnsupportedOperationException("this context does not support an archive");
-  }
+  <B extends PeerMessage> Archive<B> archive(Class<B> type);
 
   /** Returns a 64-bit hash of a body's content, which is the same on every node. */
-  default long fingerprint(Body body) {
-    Fingerprint fingerprint = new Fingerprint();
-    for (char character : body.toString().toCharArray()) {
-      fingerprint.add(character >> Byte.SIZE);
-      fingerprint.add(character);
-    }
-    return fingerprint.value();
-  }
+  long fingerprint(Body body);
 
   /** Returns an upper estimate of how much of the heap a body occupies. */
-  default long heapBytes(Body body) {
-    return HeapSize.CONTAINER_BYTES + wireBytes(body);
-  }
+  long heapBytes(Body body);
 
   /**
    * Returns an upper estimate of how much of the heap the {@link #call calls} to other nodes occupy
    * while they wait for a reply. This backlog grows for as long as a peer is unreachable.
    */
-  default long backlogBytes() {
-    return 0;
-  }
+  long backlogBytes();
 
   /** Returns the serialized size of a body in bytes, or 0 if this context cannot compute it. */
-  default long wireBytes(Body body) {
-    return 0;
-  }
+  long wireBytes(Body body);
 
   /** Returns monotonic time in nanoseconds from an arbitrary origin, for measuring durations. */
   long nanoTime();

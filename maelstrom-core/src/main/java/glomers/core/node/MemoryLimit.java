@@ -117,16 +117,6 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
               : error;
       cache.once(request, () -> cache.reply(request, reply));
     }
-
-    /**
-     * Has no effect.
-     *
-     * @deprecated Every node receives its peers' messages, however full it is.
-     */
-    @Deprecated
-    default boolean needsPeersWhenFull() {
-      return false;
-    }
   }
 
   /** Leaves most of the default heap of 256 MiB for messages and for data from other nodes. */

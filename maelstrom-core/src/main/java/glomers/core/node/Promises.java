@@ -229,34 +229,4 @@ public record Promises(
   public boolean tolerates(Hardship fault) {
     return hardships.contains(fault);
   }
-
-  /**
-   * Calls {@link #toleratingStandardFaultsExcept}.
-   *
-   * @deprecated Renamed to {@link #toleratingStandardFaultsExcept}.
-   */
-  @Deprecated
-  public Promises survivingAllBut(Hardship... exceptions) {
-    return toleratingStandardFaultsExcept(exceptions);
-  }
-
-  /**
-   * Calls {@link #alsoTolerating}.
-   *
-   * @deprecated Renamed to {@link #alsoTolerating}.
-   */
-  @Deprecated
-  public Promises survivingToo(Hardship... more) {
-    return alsoTolerating(more);
-  }
-
-  /**
-   * Calls {@link #tolerates}.
-   *
-   * @deprecated Renamed to {@link #tolerates}.
-   */
-  @Deprecated
-  public boolean survives(Hardship fault) {
-    return tolerates(fault);
-  }
 }

@@ -2,7 +2,6 @@ package glomers.core.node;
 
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
-import glomers.core.message.WireSize;
 import java.util.List;
 
 /** An exception that a handler throws to make the runtime reply with an error. */
@@ -21,25 +20,6 @@ public final class RequestFailed extends RuntimeException {
   public RequestFailed(ErrorCode code, String text) {
     super(text);
     this.code = code;
-  }
-
-  /**
-   * Rejects a value that is too large to send to another node.
-   *
-   * @param bytes the serialized size of the value and its key; see {@link WireSize}
-   * @throws RequestFailed if the size exceeds {@link WireSize#MAX_VALUE_BYTES}
-   * @deprecated The runtime rejects oversized requests before they reach the node.
-   */
-  @Deprecated
-  public static void ifTooLarge(long bytes) {
-    if (bytes > WireSize.MAX_VALUE_BYTES) {
-      throw new RequestFailed(
-          ErrorCode.MALFORMED_REQUEST,
-          "a value and its key are limited to "
-              + WireSize.MAX_VALUE_BYTES
-              + " bytes, but their size is "
-              + bytes);
-    }
   }
 
   /** Returns the error reply for a request whose handler threw the given exception. */

@@ -45,20 +45,6 @@ final class VersionVectorTest {
   }
 
   @Test
-  void the_meet_of_two_vectors_is_their_pointwise_minimum() {
-    assertThat(vector(Map.of("a", 2L, "b", 1L)).meet(vector(Map.of("a", 1L, "c", 3L))))
-        .isEqualTo(vector(Map.of("a", 1L)));
-  }
-
-  @Test
-  void beyond_keeps_only_the_counters_that_exceed_the_other_vector() {
-    assertThat(
-            vector(Map.of("a", 2L, "b", 1L, "c", 3L))
-                .beyond(vector(Map.of("a", 1L, "b", 1L, "c", 4L))))
-        .isEqualTo(vector(Map.of("a", 2L)));
-  }
-
-  @Test
   void a_vector_covers_another_if_no_counter_is_smaller() {
     assertThat(vector(Map.of("a", 2L, "b", 1L)).covers(vector(Map.of("a", 2L)))).isTrue();
     assertThat(vector(Map.of("a", 2L)).covers(vector(Map.of("b", 1L)))).isFalse();

@@ -30,6 +30,12 @@ class ReplicatedLogTest {
   }
 
   @Test
+  void a_later_term_is_more_up_to_date_than_a_longer_log() {
+    assertThat(new Position(2, 3)).isGreaterThan(new Position(1, 9));
+    assertThat(new Position(2, 5)).isGreaterThan(new Position(2, 3));
+  }
+
+  @Test
   void only_unapplied_entries_can_be_truncated() {
     List.of(1L, 2L, 2L).forEach(log::append);
     log.applyNext();

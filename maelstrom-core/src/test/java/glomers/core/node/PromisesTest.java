@@ -69,15 +69,4 @@ final class PromisesTest {
     assertThat(Promises.DEFAULTS.withJournal(Options.parse(List.of(Journal.OPTION, "data"))).down())
         .isEqualTo(Promises.Down.ALL);
   }
-
-  @Test
-  @SuppressWarnings("deprecation") // released programs use these names
-  void the_former_names_declare_the_same_faults() {
-    for (Hardship fault : Hardship.values()) {
-      Promises without = Promises.DEFAULTS.survivingAllBut(fault);
-
-      assertThat(without.survives(fault)).isFalse();
-      assertThat(without.survivingToo(fault).survives(fault)).isTrue();
-    }
-  }
 }

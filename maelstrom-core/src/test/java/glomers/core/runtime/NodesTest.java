@@ -63,8 +63,8 @@ final class NodesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--step first, true", "--step former, true", "--step last, false", "--size 1, false"})
-  void a_step_is_selected_by_any_of_its_names_and_the_last_is_the_default(
+  @CsvSource({"--step first, true", "--step last, false", "--size 1, false"})
+  void a_step_is_selected_by_its_name_and_the_last_is_the_default(
       String commandLine, boolean isFirst) {
     NodeProgram<?, ?> started = Nodes.programOf(NodesTest::runSteps, commandLine.split(" "));
 
@@ -101,7 +101,7 @@ final class NodesTest {
   }
 
   private static void runSteps(String[] arguments) {
-    Nodes.run(arguments, Step.strict("first", PLAIN).formerly("former"), new Step("last", PLAIN));
+    Nodes.run(arguments, Step.strict("first", PLAIN), new Step("last", PLAIN));
   }
 
   @Test

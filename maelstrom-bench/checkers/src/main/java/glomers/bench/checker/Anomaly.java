@@ -2,7 +2,6 @@ package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
 import glomers.bench.text.PlainText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -44,16 +43,7 @@ public record Anomaly(
 
   /** Creates an anomaly that has neither a dependency cycle nor a subject. */
   public Anomaly(AnomalyType kind, String description, List<Operation> operations) {
-    this(kind, description, operations, List.of());
-  }
-
-  /** Creates an anomaly without a subject. */
-  public Anomaly(
-      AnomalyType kind,
-      String description,
-      List<Operation> operations,
-      List<Dependency> dependencies) {
-    this(kind, description, operations, dependencies, Subject.NONE);
+    this(kind, description, operations, List.of(), Subject.NONE);
   }
 
   /** Returns a copy with the given subject. */
@@ -114,22 +104,7 @@ public record Anomaly(
    *     real-time} or {@code causal}
    * @param why a description of the reads and writes that prove the dependency
    */
-  public record Dependency(int from, int to, String relation, String why) {
-
-    /** How many dependencies are described at each end of a long chain. */
-    private static final int MAX_AT_EACH_END = 3;
-
-    /** Describes a chain edge by edge, omitting the middle of a long chain. */
-    public static String words(List<Dependency> chain) {
-      List<String> reasons = new ArrayList<>(chain.stream().map(Dependency::why).toList());
-      int left = reasons.size() - 2 * MAX_AT_EACH_END;
-      if (left > 1) {
-        reasons.subList(MAX_AT_EACH_END, MAX_AT_EACH_END + left).clear();
-        reasons.add(MAX_AT_EACH_END, "… " + left + " more …");
-      }
-      return String.join("; ", reasons);
-    }
-  }
+  public record Dependency(int from, int to, String relation, String why) {}
 
   /**
    * The point at which a search for a linearization got stuck. Operations are identified by {@link

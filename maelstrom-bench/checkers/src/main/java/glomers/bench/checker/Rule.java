@@ -25,14 +25,4 @@ public enum Rule {
   public String difference() {
     return difference;
   }
-
-  /**
-   * Returns whether this rule is Maelstrom's or the bench's.
-   *
-   * @deprecated Use {@link #difference}, which returns the wording that reports use.
-   */
-  @Deprecated
-  public String owner() {
-    return this == MAELSTROM ? "Maelstrom's" : "ours";
-  }
 }

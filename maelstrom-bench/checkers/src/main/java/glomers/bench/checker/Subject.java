@@ -1,7 +1,6 @@
 package glomers.bench.checker;
 
 import glomers.bench.json.Json;
-import glomers.bench.json.JsonSummary;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -37,13 +36,6 @@ public record Subject(List<Item> items, Optional<String> node) {
     /** Creates an item for a value that belongs to no key. */
     public static Item value(JsonNode value) {
       return new Item(Optional.empty(), Optional.of(value));
-    }
-
-    /** Formats the item, for example as {@code 7}, {@code key 5} or {@code key 5 = 7}. */
-    public String words() {
-      return key.map(known -> "key " + JsonSummary.bare(known)).orElse("")
-          + (key.isPresent() && value.isPresent() ? " = " : "")
-          + value.map(JsonSummary::bare).orElse("");
     }
   }
 

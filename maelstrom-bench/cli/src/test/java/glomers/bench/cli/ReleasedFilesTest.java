@@ -64,15 +64,23 @@ final class ReleasedFilesTest {
   }
 
   @Test
+  void a_custom_workload_compiles_and_finds_a_bug() throws Exception {
+    assertThat(runWithLibraries("programs/WorkloadTests.java")).endsWith("[duplicate-id]\n");
+  }
+
+  @Test
   void tests_written_against_the_released_libraries_compile_and_pass() throws Exception {
-    assertThat(
-            run(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--class-path",
-                System.getProperty("java.class.path"),
-                copy.resolve("programs/Tests.java").toString()))
+    assertThat(runWithLibraries("programs/Tests.java"))
         .isEqualTo("n0 [7]\nn1 [7]\nn2 []\nnonlinearizable\n3 in order\n");
+  }
+
+  private static String runWithLibraries(String source) throws Exception {
+    return run(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
+        "--class-path",
+        System.getProperty("java.class.path"),
+        copy.resolve(source).toString());
   }
 
   @Test

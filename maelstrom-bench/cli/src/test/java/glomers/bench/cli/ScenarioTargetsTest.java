@@ -219,7 +219,7 @@ final class ScenarioTargetsTest {
     "3e STEP=gossip, broadcast.jar -- --step gossip",
     "3b ARGS=--bin=mine STEP=own, --bin=mine -- --step own",
     "3b ARGS=--bin=mine, --bin=mine",
-    "5c STEP=linger, kafka-log.jar -- --step linger",
+    "5c STEP=leader, kafka-log.jar -- --step leader",
     "1, echo.jar"
   })
   void the_command_names_the_step_even_if_it_is_the_default(String arguments, String end)
@@ -417,12 +417,12 @@ final class ScenarioTargetsTest {
       Executors.newSingleThreadScheduledExecutor()
           .scheduleAtFixedRate(() -> System.err.println("tick"), 0, 1, TimeUnit.MILLISECONDS);
       var echo = NodeProgram.of(EchoVerbs.Request.class, EchoNode::new);
-      Nodes.run(commandLine, new Step("first", echo), new Step("mine", echo).formerly("old"));
+      Nodes.run(commandLine, new Step("first", echo), new Step("mine", echo));
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"3d, mine", "3d STEP=mine, mine", "3d STEP=first, first", "3d STEP=old, old"})
+  @CsvSource({"3d, mine", "3d STEP=mine, mine", "3d STEP=first, first"})
   void a_readers_own_steps_are_named_and_get_no_options_that_they_reject(
       String arguments, String step) throws IOException {
     install("broadcast", ProgramWithThread.class);
@@ -474,7 +474,7 @@ final class ScenarioTargetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4", "4 STEP=deltas", "4 STEP=turns ARGS=--bin=mine", "2 STEP=counting"})
+  @CsvSource({"4", "4 STEP=quiescent", "4 STEP=turns ARGS=--bin=mine", "2 STEP=counting"})
   void disk_is_not_refused_unless_our_program_rejects_it(String arguments) throws IOException {
     installBench(0);
     install("g-counter", CounterProgram.class);

@@ -117,7 +117,8 @@ final class Game {
                 OptionalDouble.of(0), // dead nodes cannot reply
                 OptionalDouble.empty(),
                 OptionalDouble.empty(),
-                options.demands().rules()));
+                options.demands().rules(),
+                TestOptions.Severity.FAIL));
   }
 
   List<String> nodes() {

@@ -11,7 +11,6 @@ import glomers.bench.plan.PlannedOperation;
 import glomers.bench.play.GameState.Sent;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
-import glomers.core.log.Log;
 import glomers.core.log.LogView;
 import glomers.core.log.RaftView;
 import java.lang.reflect.Field;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,10 +36,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param reads the result of a client's read at each node that replies promptly
  * @param fields the small fields of Java nodes
- * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not
+ * @param logs the messages in a node's {@link LogView}, committed or not
  * @param raft the state of each node that implements Raft
  */
-@SuppressWarnings("deprecation") // released programs may still keep their messages in a Log
 record ObservedState(
     Map<String, ObjectNode> reads,
     Map<String, Map<String, String>> fields,
@@ -79,11 +76,7 @@ record ObservedState(
     Inspector look =
         (_, name, guest) -> {
           Inspector.raftState(guest).ifPresent(state -> raft.put(name, state));
-          Map<Field, Object> values = values(guest);
-          fields.put(name, fields(values, game.nodes()));
-          values.values().stream()
-              .filter(Log.class::isInstance)
-              .forEach(log -> logs.put(name, stored((Log) log)));
+          fields.put(name, fields(values(guest), game.nodes()));
           if (guest instanceof JavaGuest java && java.node().orElse(null) instanceof LogView view) {
             fields.get(name).putAll(view.status());
             logs.put(name, stored(view));
@@ -176,16 +169,6 @@ record ObservedState(
   private static List<Stored> stored(LogView view) {
     return view.uncommittedMessages().stream()
         .map(message -> new Stored(message.offset(), message.key(), message.message()))
-        .toList();
-  }
-
-  private static List<Stored> stored(Log log) {
-    return LongStream.range(0, log.end())
-        .boxed()
-        .flatMap(offset ->
-            log.entry(offset).append().stream()
-                .filter(append -> !append.key().isEmpty()) // skip the nodes' internal entries
-                .map(append -> new Stored(offset, append.key(), append.message())))
         .toList();
   }
 

@@ -80,12 +80,18 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
     } catch (IllegalArgumentException e) {
       throw new LaunchException("%s: %s.", program.file(), e.getMessage());
     } catch (InvocationTargetException e) {
-      throw new LaunchException("The main method of %s failed: %s.", program.file(), e.getCause());
+      throw e.getCause() instanceof IncompatibleClassChangeError
+          ? cannotLoad(e)
+          : new LaunchException("The main method of %s failed: %s.", program.file(), e.getCause());
     } catch (ReflectiveOperationException | LinkageError e) {
-      throw new LaunchException(
-          "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
-          program.file(), e.getCause() == null ? e : e.getCause());
+      throw cannotLoad(e);
     }
+  }
+
+  private LaunchException cannotLoad(Throwable failure) {
+    return new LaunchException(
+        "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
+        program.file(), failure.getCause() == null ? failure : failure.getCause());
   }
 
   /** Replaces the tracer's advice for a JVM, because that advice is for compiled languages. */

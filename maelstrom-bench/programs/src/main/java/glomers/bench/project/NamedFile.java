@@ -43,27 +43,12 @@ public record NamedFile(Path path) implements Program {
   }
 
   /** Returns a notice if a source has changed since this file was built. */
-  Optional<String> staleBuildNotice(Builder builder) {
-    return staleCachedBuildNotice(builder).or(this::staleJarNotice);
-  }
-
-  private Optional<String> staleJarNotice() {
+  Optional<String> staleBuildNotice() {
     return Jars.newerSource(SourceTree.real(path))
         .map(source ->
             PlainText.format(
                 "%s has changed since %s was built, so the nodes may run old code. Build the program again.",
                 source.getFileName(), path));
-  }
-
-  /** Earlier releases printed commands that name a build, and listed its sources in the cache. */
-  private Optional<String> staleCachedBuildNotice(Builder builder) {
-    Path sources = builder.directoryFor(path.toAbsolutePath().normalize()).resolve("sources");
-    long builtMillis = Math.max(sources.toFile().lastModified(), path.toFile().lastModified());
-    return SourceTree.text(sources)
-        .lines()
-        .filter(source -> Path.of(source).toFile().lastModified() > builtMillis)
-        .findFirst()
-        .map(source -> path + " is older than " + source + ". Check its challenge again.");
   }
 
   /**

@@ -89,7 +89,7 @@ public final class Runtimes implements Policy.Fallback {
     Builder builder = Builder.inUserCache(_ -> {});
     NamedFile.requireExists(bin);
     var named = new NamedFile(bin);
-    named.staleBuildNotice(builder).ifPresent(notices);
+    named.staleBuildNotice().ifPresent(notices);
     return new Runtimes(
         named, target -> named.build(builder, target), arguments, node, mode, notices);
   }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -263,21 +262,6 @@ final class ProjectTest {
     repository.write("first-try.js", "process.stdin.on('data', () => 'echo_ok');\n");
     assertThat(repository.find("1")).containsExactly("./solutions/echo.js");
     assertThat(repository.find("5a")).containsExactly("./solutions/kafka.ts");
-  }
-
-  @Test
-  void a_build_of_an_earlier_release_is_reported_once_its_source_has_changed() {
-    Path source = repository.write("main.go", "");
-    var build = new NamedFile(repository.write("echo", ""));
-    Builder builder = repository.builder();
-    builder.write(
-        builder.directoryFor(build.path()).resolve("sources"),
-        source.toString().getBytes(StandardCharsets.UTF_8));
-    assertThat(build.staleBuildNotice(builder)).isEmpty();
-
-    assertThat(source.toFile().setLastModified(System.currentTimeMillis() + 2_000)).isTrue();
-
-    assertThat(build.staleBuildNotice(builder).orElseThrow()).contains("is older than " + source);
   }
 
   @Test

@@ -4,6 +4,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Anomaly.Dependency;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.Subject;
 import glomers.bench.checker.linear.LinKvChecker;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Trace.Arrow;
@@ -206,7 +207,8 @@ final class Pages {
             AnomalyType.ofMaelstrom("lost-update"),
             text,
             List.of(first, second),
-            List.of(new Dependency(0, 1, "rw", text), new Dependency(1, 0, text, text)));
+            List.of(new Dependency(0, 1, "rw", text), new Dependency(1, 0, text, text)),
+            Subject.NONE);
     Anomaly other = new Anomaly(AnomalyType.ours(text), text, List.of(third));
     return run(
         folder,

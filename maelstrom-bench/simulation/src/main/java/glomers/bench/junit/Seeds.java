@@ -38,7 +38,6 @@ import glomers.bench.options.Setting.Count;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
@@ -230,24 +229,9 @@ public final class Seeds {
     return with(options.with(others));
   }
 
-  /** Returns a copy with another load. */
-  public Seeds with(Load load) {
-    return with(options.withLoad(load));
-  }
-
   /** Returns a copy that requires acknowledged writes to be visible within three seconds. */
   public Seeds withBoundedStaleness() {
     return with(options.withMaxStale(3));
-  }
-
-  /**
-   * Calls {@link #withBoundedStaleness}.
-   *
-   * @deprecated Renamed to {@link #withBoundedStaleness}.
-   */
-  @Deprecated
-  public Seeds keepingFresh() {
-    return withBoundedStaleness();
   }
 
   /** Returns a copy that requires every operation to succeed. */
@@ -258,16 +242,6 @@ public final class Seeds {
   /** Returns a copy that allows data held only by a crashed node to be lost. */
   public Seeds allowingUnreplicatedLoss() {
     return with(options.withAdversity(options.adversity().withDurability(Durability.SURVIVORS)));
-  }
-
-  /**
-   * Calls {@link #allowingUnreplicatedLoss}.
-   *
-   * @deprecated Renamed to {@link #allowingUnreplicatedLoss}.
-   */
-  @Deprecated
-  public Seeds outlivedBySurvivors() {
-    return allowingUnreplicatedLoss();
   }
 
   private static TestOptions options(Simulated conditions, Settings given) {

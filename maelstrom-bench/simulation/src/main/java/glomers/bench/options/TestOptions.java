@@ -54,27 +54,16 @@ public record TestOptions(
       @Flag(value = "--recovery-deadline", label = "SECONDS", max = 1e9)
           OptionalDouble recoveryDeadlineSeconds) {
 
-    /** Creates a load without a recovery deadline. */
-    public Load(
-        int concurrency,
-        long timeLimitSeconds,
-        double rate,
-        double recoverySeconds,
-        double idleSeconds,
-        OptionalDouble patienceSeconds) {
+    /** Creates a load without idle periods, in which each client uses one node. */
+    public Load(int concurrency, long timeLimitSeconds, double rate, double recoverySeconds) {
       this(
           concurrency,
           timeLimitSeconds,
           rate,
           recoverySeconds,
-          idleSeconds,
-          patienceSeconds,
+          0,
+          OptionalDouble.empty(),
           OptionalDouble.empty());
-    }
-
-    /** Creates a load without idle periods, in which each client uses one node. */
-    public Load(int concurrency, long timeLimitSeconds, double rate, double recoverySeconds) {
-      this(concurrency, timeLimitSeconds, rate, recoverySeconds, 0, OptionalDouble.empty());
     }
   }
 
@@ -107,81 +96,6 @@ public record TestOptions(
     /** No latency and no faults. */
     public static final Adversity NONE = Flags.build(Adversity.class, Map.of());
 
-    /** Creates faults for nodes whose clocks count nanoseconds. */
-    public Adversity(
-        Latency latency,
-        LinkFaults linkFaults,
-        Set<NemesisKind> nemeses,
-        double nemesisIntervalSeconds,
-        double nemesisDelaySeconds,
-        OptionalDouble nemesisEndSeconds,
-        OptionalInt maxDown,
-        Durability durability,
-        NemesisTiming timing,
-        List<String> neverKilled,
-        int lateRetries) {
-      this(
-          latency,
-          linkFaults,
-          nemeses,
-          nemesisIntervalSeconds,
-          nemesisDelaySeconds,
-          nemesisEndSeconds,
-          maxDown,
-          durability,
-          timing,
-          neverKilled,
-          lateRetries,
-          OptionalInt.empty());
-    }
-
-    /** Creates faults that may crash any node, without late retries. */
-    public Adversity(
-        Latency latency,
-        LinkFaults linkFaults,
-        Set<NemesisKind> nemeses,
-        double nemesisIntervalSeconds,
-        double nemesisDelaySeconds,
-        OptionalDouble nemesisEndSeconds,
-        OptionalInt maxDown,
-        Durability durability,
-        NemesisTiming timing) {
-      this(
-          latency,
-          linkFaults,
-          nemeses,
-          nemesisIntervalSeconds,
-          nemesisDelaySeconds,
-          nemesisEndSeconds,
-          maxDown,
-          durability,
-          timing,
-          List.of(),
-          0);
-    }
-
-    /** Creates faults with random timing. */
-    public Adversity(
-        Latency latency,
-        LinkFaults linkFaults,
-        Set<NemesisKind> nemeses,
-        double nemesisIntervalSeconds,
-        double nemesisDelaySeconds,
-        OptionalDouble nemesisEndSeconds,
-        OptionalInt maxDown,
-        Durability durability) {
-      this(
-          latency,
-          linkFaults,
-          nemeses,
-          nemesisIntervalSeconds,
-          nemesisDelaySeconds,
-          nemesisEndSeconds,
-          maxDown,
-          durability,
-          NemesisTiming.RANDOM);
-    }
-
     /** Creates faults that span the whole run and may not lose acknowledged data. */
     public Adversity(
         Latency latency,
@@ -197,7 +111,11 @@ public record TestOptions(
           0,
           OptionalDouble.empty(),
           maxDown,
-          Durability.CLUSTER);
+          Durability.CLUSTER,
+          NemesisTiming.RANDOM,
+          List.of(),
+          0,
+          OptionalInt.empty());
     }
 
     /** Returns whether nodes may crash and restart without their in-memory state. */
@@ -257,16 +175,6 @@ public record TestOptions(
     /** Maelstrom's defaults. */
     public static final Data DEFAULTS = Flags.build(Data.class, Map.of());
 
-    /** Creates options for Maelstrom's generator. */
-    public Data(
-        String topology,
-        OptionalInt keyCount,
-        int maxTxnLength,
-        int maxWritesPerKey,
-        int valueBytes) {
-      this(topology, keyCount, maxTxnLength, maxWritesPerKey, valueBytes, Generator.MAELSTROM);
-    }
-
     public Data withValueBytes(int bytes) {
       return Flags.with(this, Map.of(Setting.VALUE_BYTES.name(), bytes));
     }
@@ -286,16 +194,6 @@ public record TestOptions(
 
     /** Maelstrom's defaults, which require only that transactions are strict serializable. */
     public static final Demands DEFAULTS = Flags.build(Demands.class, Map.of());
-
-    /** Creates checks under which an exception in a node fails the run. */
-    public Demands(
-        List<String> consistencyModels,
-        OptionalDouble okFraction,
-        OptionalDouble maxStallSeconds,
-        OptionalDouble maxStaleSeconds,
-        RuleSet rules) {
-      this(consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, rules, Severity.FAIL);
-    }
 
     /** Returns whether some operations must succeed, but not all. */
     public boolean hasPartialAvailability() {

@@ -345,7 +345,9 @@ public final class PlanFile {
     }
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // the sort is stable
     SortedMap<DecisionName, Long> decisions = new TreeMap<>();
+    List<String> arguments = content.arguments();
     if (content.version() == 1) {
+      arguments = StoredOptions.withCurrentStep(options.workload(), arguments);
       decisions.put(Plan.SCHEDULER, 1L);
     }
     if (content.version() <= 2 && content.clock().orElse(Clock.VIRTUAL) == Clock.VIRTUAL) {
@@ -358,7 +360,7 @@ public final class PlanFile {
     return new Plan(
         content.clock().orElse(Clock.VIRTUAL), // older plans were always simulated
         options,
-        content.arguments(),
+        arguments,
         content.nodesByClient(),
         operations,
         faults(content.faults(), options),

@@ -1,6 +1,6 @@
 package glomers.bench.run;
 
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
@@ -30,7 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * After an operation with an unknown outcome, it continues as a new client process, because the old
  * process's operation may still be in progress.
  */
-@SuppressWarnings("deprecation") // Client adapts workloads that implement newClient()
 final class Worker {
 
   private final ActiveRun run;
@@ -42,7 +41,6 @@ final class Worker {
 
   private int process;
   private RpcClient rpc;
-  private Client client;
 
   /** The client that had to give up most recently, because it got no definite reply. */
   private Optional<RpcClient> abandoned = Optional.empty();
@@ -66,7 +64,6 @@ final class Worker {
   private void open(int number) {
     process = number;
     rpc = new RpcClient(run.loop, run.network, "c" + process);
-    client = run.workload.newClient();
   }
 
   /**
@@ -78,7 +75,8 @@ final class Worker {
     waiting.add(() ->
         runClientCode(
             invocation,
-            () -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd))));
+            () ->
+                run.workload.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd))));
     invokeNext();
   }
 
@@ -118,7 +116,7 @@ final class Worker {
   }
 
   /** The operation in progress. */
-  private final class OpenOperation implements Client.Attempt {
+  private final class OpenOperation implements Attempt {
     private final Invocation invocation;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
@@ -175,11 +173,7 @@ final class Worker {
     @Override
     public void call(
         ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply) {
-      call(request, new ReplyShape(request.get("type").stringValue() + "_ok", keys), onReply);
-    }
-
-    @Override
-    public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
+      ReplyShape shape = new ReplyShape(request.get("type").stringValue() + "_ok", keys);
       laterRequest =
           requests++ == 0
               ? ""

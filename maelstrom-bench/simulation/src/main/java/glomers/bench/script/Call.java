@@ -3,7 +3,6 @@ package glomers.bench.script;
 import glomers.core.message.Body;
 import glomers.core.message.ErrorReply;
 import glomers.core.runtime.wire.Inbound;
-import java.util.Optional;
 
 /** A client's request and, once it has arrived, the reply. */
 public final class Call<T extends Body> {
@@ -44,14 +43,6 @@ public final class Call<T extends Body> {
       throw new AssertionError(error == null ? "no reply has arrived yet" : "failed: " + error);
     }
     return reply;
-  }
-
-  /**
-   * Returns the error, if one has arrived. A request sent to two nodes may get both a reply and an
-   * error.
-   */
-  public Optional<ErrorReply> errorIfAny() {
-    return Optional.ofNullable(error);
   }
 
   /**

@@ -119,45 +119,15 @@ public final class ScriptedCluster {
     return this;
   }
 
-  /**
-   * Calls {@link #linkFaults}.
-   *
-   * @deprecated Renamed to {@link #linkFaults}.
-   */
-  @Deprecated
-  public ScriptedCluster chaos(double loss, double duplication) {
-    return linkFaults(loss, duplication);
-  }
-
   /** Drops all messages between the two groups of nodes, in both directions. */
   public void partition(Collection<String> some, Collection<String> others) {
     some.forEach(node -> blockInbound(node, others));
     others.forEach(node -> blockInbound(node, some));
   }
 
-  /**
-   * Calls {@link #partition}.
-   *
-   * @deprecated Renamed to {@link #partition}.
-   */
-  @Deprecated
-  public void cut(Collection<String> some, Collection<String> others) {
-    partition(some, others);
-  }
-
   /** Drops all messages from other nodes to this node. Its own messages are still delivered. */
   public void isolateInbound(String node) {
     blockInbound(node, nodes.keySet());
-  }
-
-  /**
-   * Calls {@link #isolateInbound}.
-   *
-   * @deprecated Renamed to {@link #isolateInbound}.
-   */
-  @Deprecated
-  public void deafen(String node) {
-    isolateInbound(node);
   }
 
   private void blockInbound(String node, Collection<String> senders) {

@@ -54,19 +54,7 @@ public interface Workload {
    * Executes an operation with one or more requests. It must eventually complete the operation, for
    * example with {@link Attempt#ok}.
    */
-  default void invoke(Invocation invocation, Attempt attempt) {
-    throw new UnsupportedOperationException(getClass().getName() + " must implement invoke()");
-  }
-
-  /**
-   * Returns the client of a new client process.
-   *
-   * @deprecated Implement {@link #invoke} instead.
-   */
-  @Deprecated
-  default glomers.bench.client.Client newClient() {
-    return this::invoke;
-  }
+  void invoke(Invocation invocation, Attempt attempt);
 
   /** Returns how long a client waits for a reply. */
   default Duration callTimeout() {

@@ -14,7 +14,8 @@ final class DemandsTest {
 
   private static Demands demands(
       String model, OptionalDouble okFraction, OptionalDouble maxStall, OptionalDouble maxStale) {
-    return new Demands(List.of(model), okFraction, maxStall, maxStale, RuleSet.ALL);
+    return new Demands(
+        List.of(model), okFraction, maxStall, maxStale, RuleSet.ALL, TestOptions.Severity.FAIL);
   }
 
   private static OptionalDouble okFraction(OptionalDouble one, OptionalDouble other) {
@@ -33,7 +34,8 @@ final class DemandsTest {
             OptionalDouble.of(1),
             OptionalDouble.of(3),
             OptionalDouble.of(2),
-            RuleSet.ALL);
+            RuleSet.ALL,
+            TestOptions.Severity.FAIL);
     assertThat(one.and(other)).isEqualTo(both);
     assertThat(both.and(both)).isEqualTo(both);
   }

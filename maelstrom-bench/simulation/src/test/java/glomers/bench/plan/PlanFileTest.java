@@ -72,6 +72,30 @@ final class PlanFileTest {
     assertThat(PlanFile.read(PlanFile.write(old)).toDecisions().needFirstScheduler()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1, kafka, linger, leader",
+    "1, kafka, elections, raft",
+    "1, kafka, pre-vote, raft",
+    "1, kafka, recovery, raft",
+    "1, g-counter, deltas, quiescent",
+    "1, txn-rw-register, causal, deltas",
+    "1, txn-rw-register, deltas, deltas",
+    "1, broadcast, causal, causal",
+    "2, txn-rw-register, causal, causal",
+    "3, kafka, linger, linger"
+  })
+  void only_a_plan_of_version_1_gets_the_current_name_of_a_renamed_step(
+      int version, String workload, String stored, String current) {
+    String plan =
+        text()
+            .replace("\"version\": 3", "\"version\": " + version)
+            .replace("\"workload\":\"broadcast\"", "\"workload\":\"" + workload + "\"")
+            .replace("flood", stored);
+
+    assertThat(PlanFile.read(plan).arguments()).containsExactly("--step", current);
+  }
+
   @ParameterizedTest(name = "{2}")
   @CsvSource(
       delimiter = '|',

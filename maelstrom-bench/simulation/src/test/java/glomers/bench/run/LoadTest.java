@@ -160,7 +160,11 @@ final class LoadTest {
             0,
             OptionalDouble.of(10),
             OptionalInt.empty(),
-            Durability.CLUSTER);
+            Durability.CLUSTER,
+            TestOptions.NemesisTiming.RANDOM,
+            List.of(),
+            0,
+            OptionalInt.empty());
     TestOptions options =
         TestOptions.defaults("broadcast", 3)
             .with("--concurrency 3 --time-limit 40 --rate 10")
@@ -181,6 +185,7 @@ final class LoadTest {
 
     assertThat(options.load()).isEqualTo(new TestOptions.Load(2, 3, 4, 5));
     assertThat(options.with("--idle 6 --patience 7").load())
-        .isEqualTo(new TestOptions.Load(2, 3, 4, 5, 6, OptionalDouble.of(7)));
+        .isEqualTo(
+            new TestOptions.Load(2, 3, 4, 5, 6, OptionalDouble.of(7), OptionalDouble.empty()));
   }
 }

@@ -8,6 +8,7 @@ import glomers.bench.checker.Checker;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.checker.Subject;
 import glomers.bench.checker.UniqueIdsChecker;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.history.ConnectedPeriod;
@@ -49,6 +50,11 @@ final class RunCheckerTest {
   private final RecordBuilder run = new RecordBuilder();
 
   private static final class WithoutProbes implements Workload {
+    @Override
+    public void invoke(Invocation invocation, Attempt attempt) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
       return new Invocation("generate", Json.nothing());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import glomers.bench.options.TestOptions.Data;
+import glomers.bench.options.TestOptions.Generator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TransactionSourceTest {
 
   private static TransactionSource source(int keyCount, int maxLength, int maxWritesPerKey) {
-    var data = new Data("grid", OptionalInt.of(keyCount), maxLength, maxWritesPerKey, 0);
+    var data =
+        new Data(
+            "grid", OptionalInt.of(keyCount), maxLength, maxWritesPerKey, 0, Generator.MAELSTROM);
     return new TransactionSource(data, maxLength);
   }
 

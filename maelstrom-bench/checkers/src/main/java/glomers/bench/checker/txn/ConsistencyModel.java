@@ -204,7 +204,6 @@ public enum ConsistencyModel {
 
   private final List<String> names;
   private final List<String> proscribed;
-  private final List<ConsistencyModel> weakened;
 
   /** A bit set of this model and all models that it implies in Elle's table. */
   private final long implied;
@@ -213,7 +212,6 @@ public enum ConsistencyModel {
   ConsistencyModel(String names, String proscribed, ConsistencyModel... weakened) {
     this.names = List.of(names.split(" "));
     this.proscribed = proscribed.isEmpty() ? List.of() : List.of(proscribed.split(" "));
-    this.weakened = List.of(weakened);
     implied =
         Arrays.stream(weakened).mapToLong(each -> each.implied).reduce(bit(), (a, b) -> a | b);
   }
@@ -234,16 +232,6 @@ public enum ConsistencyModel {
     return names.getFirst();
   }
 
-  /** Returns Elle's other names for this model. */
-  public List<String> aliases() {
-    return names.subList(1, names.size());
-  }
-
-  /** Returns the models that this model directly implies in Elle's table. */
-  public List<ConsistencyModel> weakened() {
-    return weakened;
-  }
-
   /**
    * Returns the anomalies that Elle forbids under this model, in addition to those of weaker
    * models.
@@ -258,17 +246,6 @@ public enum ConsistencyModel {
    */
   public boolean implies(ConsistencyModel other) {
     return (keepsSessions() || !other.keepsSessions()) && (implied & other.bit()) != 0;
-  }
-
-  /**
-   * Returns the models that imply no other model. A history that violates all of them violates
-   * every model.
-   */
-  public static Set<ConsistencyModel> weakest() {
-    Set<ConsistencyModel> weakest = EnumSet.allOf(ConsistencyModel.class);
-    weakest.removeIf(
-        model -> weakest.stream().anyMatch(other -> other != model && model.implies(other)));
-    return weakest;
   }
 
   /**

@@ -181,7 +181,7 @@ public final class LoadedProgram implements ProgramSource {
       writeReplace.setAccessible(true);
       return writeReplace.invoke(main);
     } catch (ReflectiveOperationException e) {
-      return main; // not a lambda, or compiled against an older maelstrom-core
+      return main; // not a lambda
     }
   }
 

@@ -212,7 +212,6 @@ final class LoadedProgramTest {
             "Values.SMALL_NUMBERS",
             "BodyCodecs.BY_BODY",
             "FileDisk.EMPTY_LINE",
-            "KeyIndex.NONE",
             "JsonMessageCodec.SRC",
             "JsonMessageCodec.DEST",
             "JsonMessageCodec.BODY",
