@@ -1,19 +1,34 @@
 package glomers.broadcast;
 
+import glomers.broadcast.hub.HubNode;
 import glomers.broadcast.limits.ValueMeter;
 import glomers.broadcast.messages.Gossip;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
+import glomers.core.node.Options;
+import glomers.core.node.Tunable;
+import java.time.Duration;
 import java.util.SequencedSet;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** Turns each step's node into a program, with its options, memory limit and guarantees. */
 final class Wiring {
+
+  // The options that the bench may vary when it tests the guarantees.
+  private static final Tunable ROUND = new Tunable.Number("--round-millis", 0, 2_000);
+  private static final Tunable MAX_MESSAGE =
+      new Tunable.Number("--max-message-bytes", 200_000, WireSize.MAX_MESSAGE_BYTES);
+
+  /** The constructor of {@link HubNode}. */
+  interface HubFactory {
+    HubNode create(Context context, Duration round, boolean isDirect, long maxMessageBytes);
+  }
 
   private Wiring() {}
 
@@ -39,8 +54,27 @@ final class Wiring {
     return withMemoryLimit(Gossip.class, newNode, node -> node.values).promising(Guarantees.star());
   }
 
-  static NodeProgram<Request, ?> hub(HubProgram.Factory newNode) {
-    return new HubProgram(newNode);
+  static NodeProgram<Request, glomers.broadcast.hub.Gossip> hub(HubFactory newNode) {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            glomers.broadcast.hub.Gossip.class,
+            (context, options) -> {
+              long maxMessageBytes = options.maxMessageBytes();
+              Duration round = round(options);
+              boolean isDirect = round.isZero();
+              var node = newNode.create(context, round, isDirect, maxMessageBytes);
+              var meter = new ValueMeter(node.values(), options);
+              return new MemoryLimit<>(context, options, node, meter);
+            });
+    return program
+        .promising(options -> Guarantees.hub(round(options), options))
+        .tunedBy(ROUND, MAX_MESSAGE);
+  }
+
+  /** Returns the length of a round. A longer round saves messages and adds latency. */
+  private static Duration round(Options options) {
+    return options.millis("--round-millis", 250, 0);
   }
 
   /** Returns a program whose nodes refuse values instead of running out of memory. */

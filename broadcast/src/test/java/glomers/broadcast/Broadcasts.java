@@ -1,10 +1,13 @@
 package glomers.broadcast;
 
 import glomers.bench.script.ScriptedCluster;
+import glomers.broadcast.hub.Gossip;
+import glomers.broadcast.hub.HubNode;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
 import glomers.core.message.BroadcastVerbs.ReadOk;
+import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
 import glomers.core.testing.NodeDriver;
@@ -20,6 +23,11 @@ public final class Broadcasts {
   /** Returns the step with the given name. */
   public static NodeProgram<?, ?> step(String name) {
     return Nodes.programOf(BroadcastProgram::main, "--step", name);
+  }
+
+  /** Returns the step {@code hub} with its message types, for tests that wrap or call its node. */
+  public static NodeProgram<Request, Gossip> hub() {
+    return Wiring.hub(HubNode::new);
   }
 
   /** Broadcasts a value at a node, which must reply before any time passes. */

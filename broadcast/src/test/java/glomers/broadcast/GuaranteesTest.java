@@ -81,9 +81,9 @@ final class GuaranteesTest {
   @Tag("seeded")
   @Test
   void hub_is_valid_under_network_faults_and_has_bounded_staleness() {
-    CALM.withBoundedStaleness().areValid(new HubProgram());
-    PARTITIONED.withBoundedStaleness().areValid(new HubProgram());
-    STORM.areValid(new HubProgram());
+    CALM.withBoundedStaleness().areValid(Broadcasts.hub());
+    PARTITIONED.withBoundedStaleness().areValid(Broadcasts.hub());
+    STORM.areValid(Broadcasts.hub());
   }
 
   @Tag("seeded")

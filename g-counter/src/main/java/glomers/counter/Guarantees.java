@@ -5,6 +5,7 @@ import static glomers.core.node.Hardship.KILL;
 import static glomers.core.node.Hardship.ONE_WAY;
 import static glomers.core.node.Hardship.REPETITION;
 
+import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
 import glomers.core.node.Promises.Durability;
@@ -17,7 +18,7 @@ import java.time.Duration;
  * <p>{@link Promises#DEFAULTS} tolerates network faults and pauses. {@code REPETITION} is a retry
  * at the same node.
  */
-public final class Guarantees {
+final class Guarantees {
 
   private Guarantees() {}
 
@@ -39,8 +40,10 @@ public final class Guarantees {
         .totallyAvailable();
   }
 
-  /** Returns the guarantees of {@code quiescent} without a disk, for up to 25 nodes. */
-  public static Promises quiescent(Duration round) {
-    return turns().freshWithin(Duration.ofMillis(Math.max(3_000, 12 * round.toMillis())));
+  /** The bound on stale reads holds for up to 25 nodes. */
+  static Promises quiescent(Duration round, Options options) {
+    return turns()
+        .freshWithin(Duration.ofMillis(Math.max(3_000, 12 * round.toMillis())))
+        .withJournal(options);
   }
 }

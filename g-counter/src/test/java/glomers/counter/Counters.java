@@ -5,9 +5,11 @@ import glomers.core.message.CounterVerbs.Add;
 import glomers.core.message.CounterVerbs.AddOk;
 import glomers.core.message.CounterVerbs.Read;
 import glomers.core.message.CounterVerbs.ReadOk;
+import glomers.core.message.CounterVerbs.Request;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
 import glomers.core.testing.NodeDriver;
+import glomers.counter.quiescent.QuiescentNode;
 import java.util.List;
 
 /** Helpers for counter tests. */
@@ -33,6 +35,11 @@ public final class Counters {
   /** Returns the step with the given name. */
   public static NodeProgram<?, ?> step(String name) {
     return Nodes.programOf(CounterProgram::main, "--step", name);
+  }
+
+  /** Returns the step {@code quiescent} with its message types, for tests that wrap its node. */
+  public static NodeProgram<Request, QuiescentNode.Gossip> quiescent() {
+    return Wiring.quiescent(QuiescentNode::new);
   }
 
   /** Starts a cluster of a step, with a fixed seed and without latency. */

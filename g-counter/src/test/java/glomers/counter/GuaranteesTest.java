@@ -21,7 +21,6 @@ import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
 import glomers.core.node.Promises.Durability;
 import glomers.core.node.Tunable;
-import glomers.counter.quiescent.QuiescentProgram;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +36,8 @@ final class GuaranteesTest {
     CALM.withBoundedStaleness().areValid(seqKv);
     STORM_WITHOUT_RETRIES.areValid(seqKv);
     KILLED.areValid(seqKv);
-    KILLED.show("wrong-sum", new QuiescentProgram());
-    KILLED.allowingUnreplicatedLoss().areValid(new QuiescentProgram());
+    KILLED.show("wrong-sum", Counters.quiescent());
+    KILLED.allowingUnreplicatedLoss().areValid(Counters.quiescent());
   }
 
   @Tag("seeded")
@@ -61,9 +60,9 @@ final class GuaranteesTest {
   @Tag("seeded")
   @Test
   void quiescent_is_valid_under_network_faults_and_retries_and_has_bounded_staleness() {
-    RETRIED.areValid(new QuiescentProgram());
-    CALM.withBoundedStaleness().areValid(new QuiescentProgram());
-    STORM.withBoundedStaleness().areValid(new QuiescentProgram());
+    RETRIED.areValid(Counters.quiescent());
+    CALM.withBoundedStaleness().areValid(Counters.quiescent());
+    STORM.withBoundedStaleness().areValid(Counters.quiescent());
   }
 
   @Tag("seeded")
@@ -108,9 +107,7 @@ final class GuaranteesTest {
     Promises turns = promisesOf("turns");
 
     assertThat(turns.staleness()).isEmpty();
-    assertThat(promisesOf("quiescent"))
-        .isEqualTo(turns.freshWithin(Duration.ofSeconds(3)))
-        .isEqualTo(QuiescentProgram.faultTolerance(Duration.ofMillis(250)));
+    assertThat(promisesOf("quiescent")).isEqualTo(turns.freshWithin(Duration.ofSeconds(3)));
   }
 
   @Test

@@ -3,7 +3,7 @@ package glomers.broadcast.broken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
@@ -23,7 +23,7 @@ final class BrokenVariantsTest {
   @Test
   void a_node_that_never_gossips_does_not_replicate_its_values() {
     assertThat(elsewhereAfterBroadcast(new NeverGossips(), /* values= */ 1)).isEmpty();
-    assertThat(elsewhereAfterBroadcast(new HubProgram(), /* values= */ 1)).hasSize(1);
+    assertThat(elsewhereAfterBroadcast(Broadcasts.hub(), /* values= */ 1)).hasSize(1);
   }
 
   @Test
@@ -31,7 +31,7 @@ final class BrokenVariantsTest {
     assertThat(elsewhereAfterBroadcast(new Forgets(), /* values= */ 30))
         .hasSize(20)
         .doesNotContain(IntNode.valueOf(0));
-    assertThat(elsewhereAfterBroadcast(new HubProgram(), /* values= */ 30)).hasSize(30);
+    assertThat(elsewhereAfterBroadcast(Broadcasts.hub(), /* values= */ 30)).hasSize(30);
   }
 
   @Test
@@ -42,7 +42,7 @@ final class BrokenVariantsTest {
   @Test
   void a_node_that_acknowledges_before_storing_misses_the_value_in_its_next_read() {
     assertThat(readRightAfterAcknowledgement(new AnswersBeforeItHasStored())).isEmpty();
-    assertThat(readRightAfterAcknowledgement(new HubProgram())).hasSize(1);
+    assertThat(readRightAfterAcknowledgement(Broadcasts.hub())).hasSize(1);
     assertThat(elsewhereAfterBroadcast(new AnswersBeforeItHasStored(), /* values= */ 1)).hasSize(1);
   }
 

@@ -1,6 +1,6 @@
 package glomers.broadcast.broken;
 
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.broadcast.hub.Gossip;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.node.Context;
@@ -11,7 +11,7 @@ import glomers.core.node.Options;
 /** Wraps the real program so that subclasses can each inject one bug. */
 abstract class TamperedProgram implements NodeProgram<Request, Gossip> {
 
-  private final HubProgram real = new HubProgram();
+  private final NodeProgram<Request, Gossip> real = Broadcasts.hub();
 
   @Override
   public final Class<Request> requestType() {

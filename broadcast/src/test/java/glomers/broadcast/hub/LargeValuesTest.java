@@ -4,7 +4,7 @@ import static glomers.broadcast.hub.HubClusters.LATENCY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.broadcast.hub.Gossip.Values;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
@@ -30,7 +30,7 @@ final class LargeValuesTest {
   private final MessageRecorder sent = new MessageRecorder();
   private final ScriptedCluster cluster =
       ScriptedCluster.of(
-              sent.in(new HubProgram()),
+              sent.in(Broadcasts.hub()),
               /* nodes= */ 5,
               /* seed= */ 1,
               "--max-message-bytes",
@@ -74,7 +74,7 @@ final class LargeValuesTest {
   void large_values_are_replicated_in_messages_of_bounded_length(int bytes) {
     int values = 15_000_000 / bytes; // all values must fit into one read reply
     ScriptedCluster pair =
-        ScriptedCluster.of(sent.in(new HubProgram()), /* nodes= */ 2, /* seed= */ 1)
+        ScriptedCluster.of(sent.in(Broadcasts.hub()), /* nodes= */ 2, /* seed= */ 1)
             .latency(LATENCY);
     for (int i = 0; i < values; i++) {
       var value = StringNode.valueOf("x".repeat(bytes - 8) + (10_000_000 + i));

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ final class RecoveryTest {
   @ParameterizedTest
   @ValueSource(strings = {"from-a-dead-hub", "to-a-dead-hub", "from-a-dead-leaf"})
   void a_delayed_message_from_before_a_restart_does_not_stop_replication(String plan) {
-    Seeds.of(Path.of("src/test/resources/late", plan + ".json")).areValid(new HubProgram());
+    Seeds.of(Path.of("src/test/resources/late", plan + ".json")).areValid(Broadcasts.hub());
   }
 
   @Tag("seeded")

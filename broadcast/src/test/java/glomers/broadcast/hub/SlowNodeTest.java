@@ -3,7 +3,7 @@ package glomers.broadcast.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
@@ -33,7 +33,7 @@ final class SlowNodeTest {
   })
   void all_values_reach_all_nodes(String name, int latencyMillis, int bytes, int withinMillis) {
     var slow = new SlowNode(name, Duration.ofMillis(latencyMillis));
-    var cluster = ScriptedCluster.of(slow.in(new HubProgram()), /* nodes= */ 3, /* seed= */ 1);
+    var cluster = ScriptedCluster.of(slow.in(Broadcasts.hub()), /* nodes= */ 3, /* seed= */ 1);
 
     List<JsonNode> first = broadcastEverywhere(cluster, bytes);
     for (int i = 0; i < withinMillis / INTERVAL_MILLIS; i++) {

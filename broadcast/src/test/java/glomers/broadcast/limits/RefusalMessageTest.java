@@ -3,7 +3,7 @@ package glomers.broadcast.limits;
 import static glomers.broadcast.Broadcasts.driverOf;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.Message;
@@ -29,7 +29,7 @@ final class RefusalMessageTest {
       int nodes, String mib, int firstLength, int secondLength, String limit) {
     // Calling the node directly saves encoding the large values.
     Context context = driverOf("list", "n0", nodes).context();
-    var node = new HubProgram().create(context, Options.parse(List.of("--max-memory-mib", mib)));
+    var node = Broadcasts.hub().create(context, Options.parse(List.of("--max-memory-mib", mib)));
     node.onRequest(request("a".repeat(firstLength)));
 
     assertThatThrownBy(() -> node.onRequest(request("b".repeat(secondLength))))

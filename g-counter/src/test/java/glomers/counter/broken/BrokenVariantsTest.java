@@ -8,7 +8,6 @@ import glomers.core.message.CounterVerbs.AddOk;
 import glomers.core.message.CounterVerbs.Request;
 import glomers.core.node.NodeProgram;
 import glomers.counter.Counters;
-import glomers.counter.quiescent.QuiescentProgram;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class BrokenVariantsTest {
   @Test
   void a_counter_without_deduplication_counts_a_retried_add_twice() {
     assertThat(readsAfterRetry(new RecountingProgram())).containsExactly(10L, 10L, 10L);
-    assertThat(readsAfterRetry(new QuiescentProgram())).containsExactly(5L, 5L, 5L);
+    assertThat(readsAfterRetry(Counters.quiescent())).containsExactly(5L, 5L, 5L);
   }
 
   private static List<Long> readsAfterRetry(NodeProgram<Request, ?> program) {

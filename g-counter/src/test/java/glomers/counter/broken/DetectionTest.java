@@ -6,7 +6,7 @@ import static glomers.counter.Trials.STORM;
 
 import glomers.core.message.CounterVerbs;
 import glomers.core.testing.SilentWhileBusy;
-import glomers.counter.quiescent.QuiescentProgram;
+import glomers.counter.Counters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +26,7 @@ final class DetectionTest {
   @Test
   void a_counter_that_gossips_only_when_idle_serves_stale_reads() {
     var silent =
-        new SilentWhileBusy<>(
-            new QuiescentProgram(), request -> request instanceof CounterVerbs.Add);
+        new SilentWhileBusy<>(Counters.quiescent(), request -> request instanceof CounterVerbs.Add);
     CALM.areValid(silent);
     CALM.withBoundedStaleness().allShowOnly("stale-read", silent);
   }

@@ -8,13 +8,13 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.counter.Counters;
 import glomers.counter.quiescent.QuiescentNode.Gossip;
-import glomers.counter.quiescent.QuiescentProgram;
 
 /** The real counter without deduplication, so a retried or duplicated add counts twice. */
 public final class RecountingProgram implements NodeProgram<Request, Gossip> {
 
-  private final QuiescentProgram program = new QuiescentProgram();
+  private final NodeProgram<Request, Gossip> program = Counters.quiescent();
 
   @Override
   public Class<Request> requestType() {

@@ -9,6 +9,7 @@ import glomers.bench.script.ScriptedCluster;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.testing.ConnectivityGraph;
+import glomers.counter.Counters;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the last step's declared guarantees in partitions of every shape. */
 final class ConnectivityTest {
 
-  private static final Promises PROMISES =
-      new QuiescentProgram().promises(Options.parse(List.of()));
+  private static final Promises PROMISES = Counters.quiescent().promises(Options.parse(List.of()));
   private static final Duration STALENESS = PROMISES.staleness().orElseThrow();
 
   @Tag("integration")

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.testing.MessageRecorder;
+import glomers.counter.Counters;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -89,7 +90,7 @@ class ConvergenceTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void three_nodes_converge_within_four_rounds_of_healing(long seed) {
-    ScriptedCluster cluster = ScriptedCluster.of(new QuiescentProgram(), /* nodes= */ 3, seed);
+    ScriptedCluster cluster = ScriptedCluster.of(Counters.quiescent(), /* nodes= */ 3, seed);
     for (int i = 0; i < 600; i++) {
       if (i % 150 == 0) {
         cluster.isolate("n" + i / 150 % 3);
@@ -160,7 +161,7 @@ class ConvergenceTest {
   void an_unreachable_node_does_not_delay_gossip_and_receives_few_messages() {
     MessageRecorder sent = new MessageRecorder();
     ScriptedCluster cluster =
-        ScriptedCluster.of(sent.in(new QuiescentProgram()), /* nodes= */ 3, /* seed= */ 1);
+        ScriptedCluster.of(sent.in(Counters.quiescent()), /* nodes= */ 3, /* seed= */ 1);
     cluster.run(LONG);
     sent.clear();
     cluster.isolate("n2");

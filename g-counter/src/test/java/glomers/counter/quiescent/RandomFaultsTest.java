@@ -7,6 +7,7 @@ import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.CounterVerbs.Add;
 import glomers.core.message.CounterVerbs.AddOk;
+import glomers.counter.Counters;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -28,7 +29,7 @@ class RandomFaultsTest {
     for (long seed = 0; seed < Seeds.times(SEEDS); seed++) {
       var random = new SplittableRandom(seed);
       ScriptedCluster cluster =
-          ScriptedCluster.of(new QuiescentProgram(), 1 + random.nextInt(6), seed);
+          ScriptedCluster.of(Counters.quiescent(), 1 + random.nextInt(6), seed);
       long added = addUnderFaults(cluster, random);
       cluster.heal();
       cluster.linkFaults(/* loss= */ 0, /* duplication= */ 0);

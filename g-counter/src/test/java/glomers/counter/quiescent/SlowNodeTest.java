@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.testing.SlowNode;
+import glomers.counter.Counters;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +21,7 @@ final class SlowNodeTest {
   void additions_spread_in_both_directions_and_the_cluster_then_stops_sending(
       int nodes, int latencyMillis) {
     var slow = new SlowNode("n0", Duration.ofMillis(latencyMillis));
-    var cluster = ScriptedCluster.of(slow.in(new QuiescentProgram()), nodes, /* seed= */ 1);
+    var cluster = ScriptedCluster.of(slow.in(Counters.quiescent()), nodes, /* seed= */ 1);
 
     add(cluster, "n0", DISTANT_DELTA);
     for (int i = 0; i < 40; i++) {

@@ -12,7 +12,7 @@ import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
 import glomers.broadcast.BroadcastProgram;
-import glomers.broadcast.HubProgram;
+import glomers.broadcast.Broadcasts;
 import glomers.broadcast.broken.NeverResends;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class SwarmTest {
     var program = new TestedProgram(Path.of(swarm().replaceFirst(".* ", "")), NodeOptions.DEFAULTS);
     var space =
         new SearchSpace(
-            ProgramSource.of(new HubProgram()),
+            ProgramSource.of(Broadcasts.step("hub")),
             Settings.parse("-w broadcast --time-limit 2"),
             List.of());
     for (long seed = 0; seed < 20; seed++) {
