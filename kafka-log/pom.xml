@@ -12,7 +12,7 @@
 
   <artifactId>kafka-log</artifactId>
   <name>Challenge 5: Kafka-style log</name>
-  <description>A replicated log that loses nothing: leader, epochs, followers, high-water mark.</description>
+  <description>A replicated log that loses nothing: leader, terms, followers, commit index.</description>
 
   <properties>
     <program.mainClass>glomers.kafka.KafkaProgram</program.mainClass>

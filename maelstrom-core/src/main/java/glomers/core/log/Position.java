@@ -12,18 +12,18 @@ import java.util.Comparator;
  * Positions are ordered the way elections compare logs: the log with the greater end position is
  * more up-to-date (section 5.4.1).
  *
- * @param epoch the term of the preceding entry, or 0 at the start of the log
+ * @param term the term of the preceding entry, or 0 at the start of the log
  * @param offset the number of preceding entries
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-@JsonPropertyOrder({"epoch", "offset"})
-public record Position(long epoch, long offset) implements Comparable<Position> {
+@JsonPropertyOrder({"term", "offset"})
+public record Position(long term, long offset) implements Comparable<Position> {
 
   /** The position at the start of every log. */
   public static final Position START = new Position(0, 0);
 
   private static final Comparator<Position> UP_TO_DATE =
-      Comparator.comparingLong(Position::epoch).thenComparingLong(Position::offset);
+      Comparator.comparingLong(Position::term).thenComparingLong(Position::offset);
 
   @Override
   public int compareTo(Position other) {

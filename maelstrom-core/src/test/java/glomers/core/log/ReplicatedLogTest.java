@@ -101,6 +101,6 @@ class ReplicatedLogTest {
 
     assertThat(log.lastApplied()).isEqualTo(7);
     assertThat(log.termAt(7)).isEqualTo(3);
-    assertThat(log.end()).isEqualTo(new Position(/* epoch= */ 4, /* offset= */ 8));
+    assertThat(log.end()).isEqualTo(new Position(/* term= */ 4, /* offset= */ 8));
   }
 }

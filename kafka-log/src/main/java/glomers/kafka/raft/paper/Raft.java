@@ -347,7 +347,7 @@ public final class Raft {
    */
   public void observeCommit(long peerTerm, Position endOfEntry) {
     long index = indexOfEntryBefore(endOfEntry);
-    if (index > commitIndex && log.hasEntry(index, endOfEntry.epoch())) {
+    if (index > commitIndex && log.hasEntry(index, endOfEntry.term())) {
       observeTerm(peerTerm);
       commitUpTo(index);
     }
