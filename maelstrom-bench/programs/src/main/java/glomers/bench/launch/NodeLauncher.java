@@ -81,6 +81,7 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
       throw new LaunchException("%s: %s.", program.file(), e.getMessage());
     } catch (InvocationTargetException e) {
       throw e.getCause() instanceof IncompatibleClassChangeError
+              || e.getCause() instanceof NoClassDefFoundError
           ? cannotLoad(e)
           : new LaunchException("The main method of %s failed: %s.", program.file(), e.getCause());
     } catch (ReflectiveOperationException | LinkageError e) {
@@ -90,8 +91,10 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
 
   private LaunchException cannotLoad(Throwable failure) {
     return new LaunchException(
-        "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
-        program.file(), failure.getCause() == null ? failure : failure.getCause());
+        "Cannot load %s: %s. %s",
+        program.file(),
+        failure.getCause() == null ? failure : failure.getCause(),
+        LoadedProgram.REBUILD_ADVICE);
   }
 
   /** Replaces the tracer's advice for a JVM, because that advice is for compiled languages. */

@@ -69,8 +69,20 @@ final class LoadedGuest extends JavaGuest {
       unsent.remove().run();
     }
     while (isAwake() && !batch.isEmpty()) {
-      environment.run(batch.remove());
+      run(batch.remove());
       flushStdout();
+    }
+  }
+
+  /** Ends the run without a verdict if the program uses a member that this release lacks. */
+  private void run(Runnable step) {
+    try {
+      environment.run(step);
+    } catch (IncompatibleClassChangeError | NoClassDefFoundError e) {
+      if (String.valueOf(e.getMessage()).replace('/', '.').contains("glomers.core.")) {
+        throw new Unsupported("The program failed with " + e, LoadedProgram.REBUILD_ADVICE);
+      }
+      throw e;
     }
   }
 

@@ -42,6 +42,10 @@ import java.util.stream.Stream;
  */
 public final class LoadedProgram implements ProgramSource {
 
+  /** The advice for a program that was built against another release. */
+  public static final String REBUILD_ADVICE =
+      "Rebuild it with the bench's version of maelstrom-core.";
+
   private static final String MAIN = "main";
   private static final long FIRST_PID = 10_000;
 
