@@ -79,10 +79,17 @@ final class GuaranteesTest {
     Promises declared = solution.program().promises(Options.parse(List.of()));
     Row row = row(solution);
     if (row.tolerates().equals(NAIVE)) {
-      assertThat(declared).isEqualTo(Promises.DEFAULTS);
+      assertThat(declared)
+          .as("the guarantees of the naive step %s", solution)
+          .isEqualTo(Promises.DEFAULTS);
     } else {
-      assertThat(row.tolerates()).isEqualTo(describe(declared));
-      assertThat(comments(row.source())).contains("Tolerates: " + describe(declared) + ".");
+      assertThat(row.tolerates())
+          .as("the lesson's row for %s", solution)
+          .isEqualTo(describe(solution, declared));
+      String sentence = "Tolerates: " + describe(solution, declared) + ".";
+      assertThat(comments(row.source()))
+          .withFailMessage("The class comment of %s must say: %s", solution, sentence)
+          .contains(sentence);
     }
   }
 
@@ -102,9 +109,11 @@ final class GuaranteesTest {
             .filter(sampled -> failsOrHangs(Runs.summary(sampled.toSpec(program))));
 
     if (!row(solution).tolerates().equals(NAIVE)) {
-      assertThat(failures).isEmpty();
+      assertThat(failures).as("the failing runs of %s", solution).isEmpty();
     } else {
-      assertThat(failures.findFirst()).isPresent();
+      assertThat(failures.findFirst())
+          .as("a failing run of the naive step %s", solution)
+          .isPresent();
     }
   }
 
@@ -131,7 +140,9 @@ final class GuaranteesTest {
 
     for (long seed = 0; seed < Seeds.times(30); seed++) {
       Configuration sampled = space.sampleDeep(seed, probe);
-      assertThat(Runs.summary(sampled.toSpec(program)).findings()).as("%s", sampled).isEmpty();
+      assertThat(Runs.summary(sampled.toSpec(program)).findings())
+          .as("%s under %s", solution, sampled)
+          .isEmpty();
     }
   }
 
@@ -151,12 +162,16 @@ final class GuaranteesTest {
     new StdioRuntime(program, List.of(), in, out, new PrintStream(OutputStream.nullOutputStream()))
         .run();
 
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("_ok\",\"in_reply_to\":2");
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .as("the output of %s", solution)
+        .contains("_ok\",\"in_reply_to\":2");
   }
 
   /** Lists the declared faults in the terms of maelstrom-core/docs/steps.md. */
-  private static String describe(Promises promises) {
-    assertThat(promises.hardships()).containsAll(Set.of(PARTITION, LOSS, DUPLICATION, REORDERING));
+  private static String describe(Solution solution, Promises promises) {
+    assertThat(promises.hardships())
+        .as("the faults that %s declares", solution)
+        .containsAll(Set.of(PARTITION, LOSS, DUPLICATION, REORDERING));
     List<String> faults = new ArrayList<>(List.of("network faults"));
     if (promises.tolerates(ONE_WAY)) {
       faults.add("one-way partitions");
@@ -190,7 +205,7 @@ final class GuaranteesTest {
         Files.readAllLines(solution.module().resolve("README.md")).stream()
             .filter(row -> row.startsWith("| [`" + solution.step() + "`]("))
             .findFirst()
-            .orElseThrow();
+            .orElseThrow(() -> new AssertionError("The lesson's table has no row for " + solution));
     String[] cells = line.split("\\|");
     Path source = solution.module().resolve(line.split("[()]")[1]);
     return new Row(source, cells[cells.length - 2].strip());
@@ -202,7 +217,11 @@ final class GuaranteesTest {
     if (!source.toString().endsWith("Node.java")) {
       try (Stream<Path> files =
           Files.list(Files.isDirectory(source) ? source : source.getParent())) {
-        node = files.filter(it -> it.toString().endsWith("Node.java")).findFirst().orElseThrow();
+        node =
+            files
+                .filter(it -> it.toString().endsWith("Node.java"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("There is no …Node.java beside " + source));
       }
     }
     return Files.readString(node).replace("\n * ", " ");
