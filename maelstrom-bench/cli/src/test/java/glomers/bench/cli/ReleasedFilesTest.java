@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.program.HostTools;
 import glomers.bench.serve.StoreServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -21,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks backward compatibility with released versions: their documented programs, their command
- * lines, and the runs, plans and histories that they wrote. The files in {@code released} must
- * never change.
+ * lines, and the runs, plans and histories that they wrote. Add files to {@code released}, but
+ * never edit one to fit a change.
  */
 @Tag("integration")
 @Order(2)
@@ -61,6 +64,22 @@ final class ReleasedFilesTest {
     BenchCli bench = BenchCli.runProcesses(inCopy(command));
     assertThat(bench.status()).as(bench.toString()).isEqualTo(Integer.parseInt(status));
     assertThat(bench.out() + bench.err()).contains(words);
+  }
+
+  /** These sources have no command line: one is a JUnit test, and the other is not reproducible. */
+  @Test
+  void the_other_documented_sources_compile(@TempDir Path classes) {
+    Stream<String> sources =
+        Stream.of("project/Flood.java", "project/FloodTest.java", "RandomSuffix.java")
+            .map(name -> copy.resolve("documented").resolve(name).toString());
+    String[] arguments =
+        Stream.concat(Stream.of("-proc:full", "-d", classes.toString()), sources)
+            .toArray(String[]::new);
+    var messages = new ByteArrayOutputStream();
+
+    int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, arguments);
+
+    assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
   }
 
   @Test

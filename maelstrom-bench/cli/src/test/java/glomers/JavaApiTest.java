@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@code docs/api.md} lists a self-contained API. SigTest extracts its signatures. */
 @Tag("integration")
-final class ReleasedApiTest {
+final class JavaApiTest {
 
   /** A row of the page's table: artifact, package, and types. */
   private static final Pattern ROW =
@@ -66,10 +66,7 @@ final class ReleasedApiTest {
   void javadoc_is_generated_for_the_api_alone() throws IOException {
     String filter =
         listedTypes().stream()
-            .flatMap(entry ->
-                entry.endsWith(".*")
-                    ? Stream.of(entry)
-                    : Stream.of(entry.replaceFirst("\\w+$", "package-info"), entry))
+            .flatMap(entry -> Stream.of(entry.replaceFirst("\\w+$", "package-info"), entry))
             .distinct()
             .map(entry -> entry.replace('.', '/') + ".java\n")
             .collect(Collectors.joining());
@@ -79,21 +76,18 @@ final class ReleasedApiTest {
         .hasContent(filter);
   }
 
-  /**
-   * Returns the page's entries: qualified class names, and {@code package.*} for whole packages.
-   */
+  /** Returns the qualified names of the page's types. */
   private static List<String> listedTypes() throws IOException {
     return ROW.matcher(Files.readString(Path.of("../docs/api.md")))
         .results()
         .flatMap(row ->
             Arrays.stream(row.group(2).replace("`", "").split(", "))
-                .map(name -> row.group(1) + "." + (name.equals("all") ? "*" : name)))
+                .map(name -> row.group(1) + "." + name))
         .toList();
   }
 
   private static boolean covers(String entry, String type) {
-    return entry.equals(type.replaceFirst("\\$.*", ""))
-        || entry.equals(type.replaceFirst("[^.]+$", "*"));
+    return entry.equals(type.replaceFirst("\\$.*", ""));
   }
 
   /** Returns SigTest's arguments for the listed types, on a class path without test classes. */
@@ -105,8 +99,7 @@ final class ReleasedApiTest {
     List<String> arguments =
         new ArrayList<>(List.of("-BootCP", "-Classpath", classPath, "-FileName", file.toString()));
     for (String entry : listedTypes()) {
-      arguments.add(entry.endsWith(".*") ? "-PackageWithoutSubpackages" : "-Package");
-      arguments.add(entry.replace(".*", ""));
+      arguments.addAll(List.of("-Package", entry));
     }
     return arguments.toArray(String[]::new);
   }
