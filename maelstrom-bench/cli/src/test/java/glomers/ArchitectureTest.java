@@ -64,7 +64,7 @@ class ArchitectureTest {
           List.of("nemesis", "workload"),
           List.of("client", "node", "options"),
           List.of("network"),
-          List.of("engine", "flag"));
+          List.of("engine", "file", "flag"));
 
   /** The package {@code node} and its subpackages, in the same order. */
   private static final List<List<String>> NODE_LAYERS =

@@ -123,4 +123,13 @@ public final class PlainText {
   public static String count(long count, String noun) {
     return format("%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
+
+  /** Truncates a string that is too long, and marks the truncation. */
+  public static String cut(String text, int maxChars) {
+    if (text.length() <= maxChars) {
+      return text;
+    }
+    boolean isHalf = Character.isHighSurrogate(text.charAt(maxChars - 1));
+    return text.substring(0, isHalf ? maxChars - 1 : maxChars) + "…";
+  }
 }

@@ -4,7 +4,6 @@ import glomers.bench.cli.course.CourseCommand;
 import glomers.bench.cli.options.ParseErrors;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
-import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.run.PerfCommand;
 import glomers.bench.cli.run.ShrinkCommand;
 import glomers.bench.cli.run.SuiteCommand;
@@ -92,7 +91,9 @@ public final class Main implements Runnable {
 
   /** Runs the bench and returns the exit status. */
   static int run(Session session) {
-    return program(session).execute(TestFlags.forParser(session.arguments()));
+    return program(session)
+        .setExpandAtFiles(false)
+        .execute(session.arguments().toArray(String[]::new));
   }
 
   static CommandLine program(Session session) {

@@ -1,7 +1,6 @@
 package glomers.bench.terminal;
 
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.io.Console;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -195,7 +194,7 @@ public final class Terminal {
       out.print(
           ERASE_LINE
               + AUTOWRAP_OFF
-              + UserText.cut(PlainText.line(line), columns - PROGRESS_MARGIN)
+              + PlainText.cut(PlainText.line(line), columns - PROGRESS_MARGIN)
               + AUTOWRAP_ON);
     }
     out.flush();

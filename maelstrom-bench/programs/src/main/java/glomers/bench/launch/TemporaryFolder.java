@@ -1,12 +1,9 @@
 package glomers.bench.launch;
 
+import glomers.bench.file.FileTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Creates temporary folders for compiler output. */
 public final class TemporaryFolder {
@@ -29,15 +26,8 @@ public final class TemporaryFolder {
   }
 
   private static void delete(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (UncheckedIOException e) {
-      // A node that is still running removed a file during the walk.
-      if (e.getCause() instanceof NoSuchFileException) {
-        delete(folder);
-      } else {
-        System.err.println("Cannot delete " + folder + ": " + e.getCause());
-      }
+    try {
+      FileTree.delete(folder);
     } catch (IOException e) {
       System.err.println("Cannot delete " + folder + ": " + e);
     }

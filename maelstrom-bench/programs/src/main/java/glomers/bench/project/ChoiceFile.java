@@ -1,9 +1,9 @@
 package glomers.bench.project;
 
 import glomers.bench.course.Course;
+import glomers.bench.file.UserText;
 import glomers.bench.flag.ShellWords;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,9 +21,7 @@ final class Comments {
 
   /** Python and Ruby. A triple-quoted string that begins its line is a docstring. */
   private static final Pattern HASHES =
-      syntax(
-          TRIPLE_QUOTED + "|" + QUOTED,
-          "#[^\n]*|^=begin.*?^=end|^[ \t\\uFEFF]*+r?" + TRIPLE_QUOTED);
+      syntax(TRIPLE_QUOTED + "|" + QUOTED, "#[^\n]*|^=begin.*?^=end|^[ \t]*+r?" + TRIPLE_QUOTED);
 
   private Comments() {}
 

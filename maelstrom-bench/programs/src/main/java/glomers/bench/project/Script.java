@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import glomers.bench.file.UserText;
 import glomers.bench.json.Json;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.Scripted;
@@ -111,24 +112,24 @@ final class Script {
 
   /** Returns whether a file is executable, and has a {@code #!} line that the kernel can read. */
   static boolean startsItself(Path file) {
-    return Files.isExecutable(file) && start(file).matches("(?s)#![^\r\n]*(\n.*)?");
+    String start = new String(start(file), StandardCharsets.UTF_8);
+    return Files.isExecutable(file) && start.matches("(?s)#![^\r\n]*(\n.*)?");
   }
 
   /** Returns what follows {@code #!} in a file's first line. */
   static Optional<String> shebang(Path file) {
-    return start(file)
-        .replaceFirst("^\uFEFF", "")
+    return UserText.source(start(file))
         .lines()
         .findFirst()
         .filter(line -> line.matches("#!\\s*[^\\[\\s].*")) // in Rust, #![ begins an attribute
         .map(line -> line.substring(2).strip());
   }
 
-  private static String start(Path file) {
+  private static byte[] start(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_FIRST_LINE_BYTES), StandardCharsets.UTF_8);
+      return in.readNBytes(MAX_FIRST_LINE_BYTES);
     } catch (IOException e) {
-      return "";
+      return new byte[0];
     }
   }
 

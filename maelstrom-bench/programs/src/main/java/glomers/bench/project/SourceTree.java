@@ -1,7 +1,7 @@
 package glomers.bench.project;
 
+import glomers.bench.file.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -139,9 +139,7 @@ final class SourceTree {
   /** Returns a file's text; empty if the file is unreadable or too large to be source code. */
   static String text(Path file) {
     try {
-      return Files.size(file) > MAX_SOURCE_BYTES
-          ? ""
-          : new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return Files.size(file) > MAX_SOURCE_BYTES ? "" : UserText.source(Files.readAllBytes(file));
     } catch (IOException e) {
       return "";
     }

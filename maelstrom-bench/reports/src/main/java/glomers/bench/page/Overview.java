@@ -8,7 +8,6 @@ import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunSetup;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.OutcomeCounts;
@@ -65,7 +64,7 @@ public record Overview(
         setup.program().orElse(title),
         setup.program().isPresent() ? title + conditions : "",
         harness(run),
-        UserText.cut(sentence(run, outcomes, metrics), MAX_SENTENCE_CHARS),
+        PlainText.cut(sentence(run, outcomes, metrics), MAX_SENTENCE_CHARS),
         isValid ? CheckedProperties.sentence(run) : "",
         metrics);
   }

@@ -11,7 +11,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.log.LogLine;
 import glomers.bench.page.ValueMarks.Mark;
 import glomers.bench.store.StoredRun;
-import glomers.bench.text.UserText;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.OutcomeCounts;
 import java.io.BufferedReader;
@@ -205,7 +205,7 @@ final class PageData {
   /** Returns a short value unchanged, and a long value as truncated JSON text. */
   private static Object brief(JsonNode value) {
     String text = value.toString();
-    return text.length() <= MAX_VALUE_CHARS ? value : UserText.cut(text, MAX_VALUE_CHARS);
+    return text.length() <= MAX_VALUE_CHARS ? value : PlainText.cut(text, MAX_VALUE_CHARS);
   }
 
   /** Returns when the final reads began, or null if there were none. */
@@ -289,7 +289,7 @@ final class PageData {
           ? new Content(
               type,
               MessageText.of(body),
-              UserText.cut(body.toString(), MAX_BODY_CHARS),
+              PlainText.cut(body.toString(), MAX_BODY_CHARS),
               idLabel(body))
           : new Content(type, "", "", "");
     }
@@ -327,7 +327,7 @@ final class PageData {
             new BufferedReader(new FileReader(file.toFile(), StandardCharsets.UTF_8))) {
           for (String line = reader.readLine(); line != null; line = reader.readLine()) {
             count++;
-            end.addLast(UserText.cut(line, MAX_LOG_LINE_CHARS));
+            end.addLast(PlainText.cut(line, MAX_LOG_LINE_CHARS));
             if (end.size() > MAX_LOG_LINES) {
               end.removeFirst();
             }

@@ -161,9 +161,7 @@ public final class Seeds {
    */
   public static Seeds of(Path plan) {
     try {
-      Plan read =
-          PlanFile.read(
-              Files.readString(plan), warning -> System.err.println(plan + ", " + warning + "."));
+      Plan read = PlanFile.read(plan, warning -> System.err.println(plan + ", " + warning + "."));
       TestOptions options = read.options();
       return new Seeds(
           options, options.seed(), 1, read.arguments(), Optional.empty(), Optional.of(read));

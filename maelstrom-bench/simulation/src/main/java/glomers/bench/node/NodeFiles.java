@@ -1,12 +1,12 @@
 package glomers.bench.node;
 
+import glomers.bench.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +140,7 @@ public final class NodeFiles {
           lose(files.get(number), number, world.disk());
         }
       } else {
-        all().stream().sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        FileTree.delete(folder);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -9,6 +9,7 @@ import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.file.UserText;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
@@ -23,8 +24,11 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
+import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -233,7 +237,7 @@ public final class PlanFile {
    * @throws PlanFormatException if the text is not a valid plan
    */
   public static Plan read(String text) {
-    return read(text, _ -> {});
+    return read(text.getBytes(StandardCharsets.UTF_8), _ -> {});
   }
 
   /**
@@ -241,18 +245,21 @@ public final class PlanFile {
    *
    * @param warnings receives each field that is probably mistyped. Earlier releases replay such
    *     plans, so these are not errors
-   * @throws PlanFormatException if the text is not a valid plan
+   * @throws PlanFormatException if the file is not a valid plan
    */
-  public static Plan read(String text, Consumer<String> warnings) {
-    require(!text.isBlank(), "it is empty");
+  public static Plan read(Path file, Consumer<String> warnings) throws IOException {
+    return read(UserText.bytes(file), warnings);
+  }
+
+  static Plan read(byte[] bytes, Consumer<String> warnings) {
     JsonNode json;
     try {
-      json = Json.parse(text);
+      json = Json.parse(bytes);
     } catch (JacksonException e) {
       String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
-    require(!json.isNull(), "it is empty");
+    require(!json.isNull() && !json.isMissingNode(), "it is empty");
     requireElements(json);
     requireKnownKeys(json);
     try {

@@ -19,10 +19,16 @@ import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the JUnit extension as a user would use it, including its failure messages. */
 final class SimulatedTest {
@@ -107,6 +113,15 @@ final class SimulatedTest {
     assertThatThrownBy(() -> run.areValid(Steps::main))
         .hasMessageContaining("duplicate-id")
         .hasMessageNotContaining("reproduce");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void a_plan_may_have_a_byte_order_mark(Charset charset, @TempDir Path folder) throws IOException {
+    String plan = Files.readString(Path.of("src/test/resources/glomers/bench/junit/counting.json"));
+    Path saved = Files.writeString(folder.resolve("plan.json"), "\uFEFF" + plan, charset);
+
+    Seeds.of(saved).show("duplicate-id", Steps::main);
   }
 
   @Tag("seeded")

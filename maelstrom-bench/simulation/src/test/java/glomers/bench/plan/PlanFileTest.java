@@ -17,6 +17,7 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.workload.WorkloadKind;
 import glomers.bench.workload.Workloads;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +158,7 @@ final class PlanFileTest {
 
   private static List<String> warnings(String plan) {
     List<String> warnings = new ArrayList<>();
-    PlanFile.read(plan, warnings::add);
+    PlanFile.read(plan.getBytes(StandardCharsets.UTF_8), warnings::add);
     return warnings;
   }
 

@@ -110,7 +110,7 @@ public final class Edn {
     return takeWhile(next -> !isBlank(next) && "()[]{}\";".indexOf(next) < 0);
   }
 
-  /** Byte-order marks and zero-width characters count as whitespace. */
+  /** Zero-width characters, which pasted text often contains, count as whitespace. */
   private static boolean isBlank(int next) {
     return next == ','
         || next != END && next <= ' '

@@ -2,10 +2,11 @@ package glomers.bench.exchange;
 
 import static glomers.bench.flag.Flags.require;
 
+import glomers.bench.file.UserText;
 import glomers.bench.history.History;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
-import glomers.bench.text.UserText;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -273,7 +274,7 @@ public final class HistoryReader {
   }
 
   private static String brief(JsonNode value) {
-    return UserText.cut(value.toString(), MAX_SHOWN);
+    return PlainText.cut(value.toString(), MAX_SHOWN);
   }
 
   /**

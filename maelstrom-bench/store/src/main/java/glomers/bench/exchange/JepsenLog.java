@@ -2,7 +2,6 @@ package glomers.bench.exchange;
 
 import glomers.bench.node.log.LogLine;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -91,7 +90,7 @@ public final class JepsenLog {
     }
     return (lines.isEmpty() ? firstHeader.lines() : lines.stream())
         .limit(MAX_QUOTED_LINES)
-        .map(line -> PlainText.line(UserText.cut(line, MAX_LINE_CHARS)))
+        .map(line -> PlainText.line(PlainText.cut(line, MAX_LINE_CHARS)))
         .toList();
   }
 }

@@ -3,7 +3,6 @@ package glomers.bench.exchange;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +38,7 @@ final class RegisterShapes {
                 "ambiguous: the %s of process %d has the value %s. Expected %s.",
                 operation.function(),
                 operation.process(),
-                UserText.cut(operation.input().toString(), 60),
+                PlainText.cut(operation.input().toString(), 60),
                 expected(operation, hasKeys)));
       }
     }

@@ -18,7 +18,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Evidence;
 import glomers.bench.verdict.RunVerdict;
@@ -186,7 +185,7 @@ final class MaelstromRun {
 
   private void add(String type, JsonNode found) {
     if (anomalies.stream().filter(anomaly -> anomaly.type().equals(type)).count() < MAX_OF_A_TYPE) {
-      String text = UserText.cut(found.toString(), MAX_TEXT_CHARS);
+      String text = PlainText.cut(found.toString(), MAX_TEXT_CHARS);
       List<Operation> operations = mentioned(found).distinct().toList();
       anomalies.add(new Anomaly(AnomalyType.ofMaelstrom(type), text, operations));
     }

@@ -1,7 +1,7 @@
 package glomers.bench.store;
 
+import glomers.bench.file.UserText;
 import glomers.bench.json.Json;
-import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ public record SavedFailure(Path folder, Check check) {
   private static Optional<SavedFailure> read(Path folder, Consumer<Path> onDamaged) {
     Path file = folder.resolve(FILE);
     try {
-      JsonNode json = Json.parse(String.join("\n", UserText.lines(file)));
+      JsonNode json = Json.parse(UserText.bytes(file));
       return Optional.of(
           new SavedFailure(folder, Objects.requireNonNull(Json.convert(json, Check.class))));
     } catch (IOException | RuntimeException e) {

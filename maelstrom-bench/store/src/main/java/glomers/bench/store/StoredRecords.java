@@ -17,7 +17,6 @@ import glomers.bench.recording.RunRecord;
 import glomers.bench.recording.RunRecord.Violation;
 import glomers.bench.recording.Unanswered;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +120,7 @@ final class StoredRecords {
   /** Returns the length that a run's plan records. A run without a readable plan is complete. */
   private static RunRecord.Length lengthOfPlan(RunFolder folder) {
     try {
-      Plan plan = PlanFile.read(Files.readString(folder.path().resolve(RunFolder.PLAN)));
+      Plan plan = PlanFile.read(folder.path().resolve(RunFolder.PLAN), _ -> {});
       return RunRecord.Length.of(plan);
     } catch (IOException | PlanFormatException _) {
       return RunRecord.Length.COMPLETE;

@@ -123,7 +123,7 @@ record ScreenFile(
       Set.of("Goal", "Messages", "Start", "Check", "Cases", "Probes", "Solution", "Hints");
 
   static ScreenFile read(Path path) throws IOException {
-    Node document = PARSER.parse(Files.readString(path).replaceFirst("^\uFEFF", ""));
+    Node document = PARSER.parse(Files.readString(path));
     var frontMatter = new YamlFrontMatterVisitor();
     document.accept(frontMatter);
 

@@ -128,7 +128,7 @@ final class ScreenFilesTest {
     assertThat(screen.at("/test/limits").asString()).contains("--messages-per-operation 30");
     assertThat(screen.at("/hints/loss").asString()).isEqualTo("Call <code>three</code>.");
     assertThat(screen.at("/hints/storm").asString()).isEqualTo("Common.");
-    assertThat(convert(text -> "\uFEFF" + text.replace("\n", "\r\n"))).isEqualTo(screen);
+    assertThat(convert(text -> text.replace("\n", "\r\n"))).isEqualTo(screen);
   }
 
   @ParameterizedTest

@@ -1,13 +1,12 @@
 package glomers.core.runtime.disk;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
 import glomers.core.node.Journal;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.core.ErrorReportConfiguration;
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.ContentReference;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.core.json.ByteSourceJsonBootstrapper;
+import tools.jackson.core.util.BufferRecycler;
 
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
@@ -81,11 +88,28 @@ public final class MembersFile {
   /** Returns no members for a journal of an earlier release, which did not record them. */
   private static List<String> read(Path file) throws IOException {
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-    return names(new String(bytes, hasUtf16Mark ? UTF_16 : UTF_8).lines());
+    try (Reader text = decode(bytes)) {
+      return names(text.readAllLines().stream());
+    }
   }
 
-  /** Drops what an editor may add: a byte order mark, spaces around a name, and blank lines. */
+  /** Decodes text in UTF-8 or UTF-16 with Jackson's reader, so core needs no second library. */
+  private static Reader decode(byte[] bytes) {
+    var context =
+        new IOContext(
+            StreamReadConstraints.defaults(),
+            StreamWriteConstraints.defaults(),
+            ErrorReportConfiguration.defaults(),
+            new BufferRecycler(),
+            ContentReference.unknown(),
+            /* managedResource= */ false,
+            JsonEncoding.UTF8);
+    var source = new ByteSourceJsonBootstrapper(context, bytes, 0, bytes.length);
+    source.detectEncoding();
+    return source.constructReader();
+  }
+
+  /** Drops what an editor may add: spaces around a name, and blank lines. */
   private static List<String> names(Stream<String> lines) {
     Stream<String> trimmed = lines.map(line -> line.replaceAll("[\\h\\p{Cf}]", " ").strip());
     return trimmed.filter(name -> !name.isEmpty()).toList();

@@ -91,7 +91,7 @@ final class MembersFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'n0, n1', UTF-8", "'n0\nn1', UTF-16LE", "'n0\nn1\u00E9', ISO-8859-1"})
+  @CsvSource({"'n0, n1', UTF-8", "'n0\nn1\u00E9', ISO-8859-1"})
   void the_error_for_another_layout_or_encoding_says_how_to_save_the_file(
       String text, Charset charset) throws IOException {
     storeData("n0");

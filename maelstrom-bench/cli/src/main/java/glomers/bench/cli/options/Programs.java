@@ -8,7 +8,6 @@ import glomers.bench.plan.PlanFormatException;
 import glomers.bench.project.Runtimes;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ public final class Programs {
   public static Plan plan(Path file, Consumer<String> warnings) {
     try {
       return PlanFile.read(
-          String.join("\n", UserText.lines(file)),
+          file,
           warning -> warnings.accept(PlainText.line("Warning: " + file + ", " + warning + ".")));
     } catch (PlanFormatException e) {
       throw new UsageException(file + ", " + e.getMessage() + ".");

@@ -9,6 +9,7 @@ import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.engine.Clock;
+import glomers.bench.file.UserText;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
@@ -23,7 +24,6 @@ import glomers.bench.project.Runtimes;
 import glomers.bench.runner.Policy;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import glomers.bench.workload.Padding;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
@@ -150,19 +150,9 @@ public final class TestFlags {
         .setUnmatchedArgumentsAllowed(isTolerant)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true)
-        .parseArgs(forParser(words));
+        .setExpandAtFiles(false)
+        .parseArgs(words.toArray(String[]::new));
     return flags;
-  }
-
-  /** Escapes the node's arguments, because picocli would replace {@code @name} with that file. */
-  public static String[] forParser(List<String> arguments) {
-    List<String> words = new ArrayList<>(arguments);
-    if (words.contains("--")) {
-      words
-          .subList(words.indexOf("--"), words.size())
-          .replaceAll(word -> word.replaceFirst("^@", "@@"));
-    }
-    return words.toArray(String[]::new);
   }
 
   public long seedOrNew() {

@@ -4,6 +4,7 @@ import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
+import glomers.bench.file.UserText;
 import glomers.bench.json.Json;
 import glomers.bench.runner.Tally;
 import glomers.bench.suite.ReleasedSearch;
@@ -12,7 +13,6 @@ import glomers.bench.suite.SuiteTable;
 import glomers.bench.suite.SweepResults;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.UserText;
 import glomers.bench.verdict.Validity;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package glomers.bench.node.origin;
 
+import glomers.bench.file.UserText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -35,10 +35,7 @@ public final class SourceFiles {
           || Files.getLastModifiedTime(file).toMillis() > loadedMillis) {
         return List.of();
       }
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-          .replace("\uFEFF", "")
-          .lines()
-          .toList();
+      return UserText.source(Files.readAllBytes(file)).lines().toList();
     } catch (IOException | InvalidPathException e) {
       return List.of(); // a report then names the line without quoting it
     }

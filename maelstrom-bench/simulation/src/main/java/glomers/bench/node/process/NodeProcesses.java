@@ -1,13 +1,12 @@
 package glomers.bench.node.process;
 
+import glomers.bench.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Starts and kills the processes of nodes, and ensures that neither they nor their temporary
@@ -65,11 +64,9 @@ final class NodeProcesses {
 
   /** Deletes a directory from {@link #createDirectory}, without following symbolic links. */
   static void deleteDirectory(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    } catch (IOException | UncheckedIOException e) {
+    try {
+      FileTree.delete(directory);
+    } catch (IOException e) {
       // A temporary file that is left behind does not affect the verdict.
     }
     DIRECTORIES.remove(directory);

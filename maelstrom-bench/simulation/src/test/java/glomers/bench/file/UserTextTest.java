@@ -1,4 +1,4 @@
-package glomers.bench.text;
+package glomers.bench.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,6 +29,20 @@ final class UserTextTest {
       throws IOException {
     Path file = Files.writeString(folder.resolve("list"), text + "\r\n#\n", charset);
     assertThat(UserText.lines(file)).containsExactly("é | -w echo", "#");
+    assertThat(UserText.source(Files.readAllBytes(file))).isEqualTo("é | -w echo\r\n#\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16LE", "UTF-16BE"})
+  void utf_16_without_a_mark_is_refused_with_its_cause(Charset charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("list"), "a | -w echo", charset);
+    assertThatThrownBy(() -> UserText.lines(file))
+        .hasMessageContaining("UTF-16 without a byte-order mark");
+  }
+
+  @Test
+  void source_code_may_have_invalid_bytes() {
+    assertThat(UserText.source(HexFormat.of().parseHex("61e90a"))).isEqualTo("a\uFFFD\n");
   }
 
   @Test

@@ -1,0 +1,2 @@
+/** Reads the files that users supply, and deletes temporary folders. */
+package glomers.bench.file;
