@@ -6,6 +6,7 @@ import static glomers.counter.Counters.driverOf;
 import static glomers.counter.Counters.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.crdt.GCounter;
 import glomers.core.message.CounterVerbs.Add;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,10 +113,18 @@ final class PersistenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n1", "n2"}) // the last record of n2 is incomplete
+  @ValueSource(strings = {"n1", "n2", "n5"}) // the last record of n2 is incomplete
   void a_journal_from_a_released_version_gives_the_same_replies(String node, @TempDir Path folder)
       throws IOException, InterruptedException {
     ReleasedJournals.assertAnswers(CounterProgram::main, node, folder);
+  }
+
+  @Tag("seeded")
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n5"}) // in formats 1 and 3
+  void a_journal_that_has_lost_its_end_is_refused(String node, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    ReleasedJournals.assertRefusesLostEnd(CounterProgram::main, node, folder, Seeds.atMost(20));
   }
 
   /** Compacts without changing the counter. Only an add checks the journal's length. */

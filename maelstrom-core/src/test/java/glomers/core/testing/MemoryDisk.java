@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /**
  * A node's files in memory. A crash loses everything that was appended to the journal since the
@@ -65,6 +66,11 @@ public final class MemoryDisk implements Disk {
   @Override
   public InputStream read() {
     return new ByteArrayInputStream(content.toByteArray());
+  }
+
+  @Override
+  public OptionalLong syncedBytes() {
+    return OptionalLong.of(syncedBytes);
   }
 
   @Override

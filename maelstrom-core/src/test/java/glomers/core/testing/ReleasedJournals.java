@@ -1,6 +1,7 @@
 package glomers.core.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.core.node.Journal;
 import glomers.core.node.NodeProgram;
@@ -14,9 +15,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Scanner;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.zip.GZIPInputStream;
@@ -41,6 +44,27 @@ public final class ReleasedJournals {
     copy(node + ".journal", folder);
     copy(node + ".archive", folder);
     assertAnswersAgain(main, node, folder);
+  }
+
+  /**
+   * Starts a node on a copy of its journal, and then cuts or zeroes the end of that journal from
+   * random bytes on. Checks that the node refuses each damaged file, and leaves it unchanged.
+   */
+  public static void assertRefusesLostEnd(
+      Nodes.Main<RuntimeException> main, String node, Path folder, long seeds)
+      throws IOException, InterruptedException {
+    assertAnswers(main, node, folder);
+    Path journal = folder.resolve(node + ".journal");
+    byte[] intact = Files.readAllBytes(journal);
+    for (long seed = 1; seed <= seeds; seed++) {
+      byte[] cut = Arrays.copyOf(intact, new SplittableRandom(seed).nextInt(intact.length));
+      for (byte[] damaged : List.of(cut, Arrays.copyOf(cut, intact.length))) {
+        Files.write(journal, damaged);
+        assertThatThrownBy(() -> assertAnswersAgain(main, node, folder), "seed %d", seed)
+            .hasStackTraceContaining("Recovering from damage");
+        assertThat(journal).hasBinaryContent(damaged);
+      }
+    }
   }
 
   /** Copies a file if the release wrote one. A large file is stored compressed. */

@@ -14,6 +14,7 @@ import static glomers.txn.deltas.Deltas.vectorOf;
 import static glomers.txn.deltas.Deltas.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.Message;
@@ -147,10 +148,18 @@ final class PersistenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n1", "n2"}) // the last record of n2 is incomplete
+  @ValueSource(strings = {"n1", "n2", "n5"}) // the last record of n2 is incomplete
   void a_journal_from_a_released_version_gives_the_same_replies(String node, @TempDir Path folder)
       throws IOException, InterruptedException {
     ReleasedJournals.assertAnswers(TxnProgram::main, node, folder);
+  }
+
+  @Tag("seeded")
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n5"}) // in formats 1 and 3
+  void a_journal_that_has_lost_its_end_is_refused(String node, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    ReleasedJournals.assertRefusesLostEnd(TxnProgram::main, node, folder, Seeds.atMost(20));
   }
 
   @Tag("integration")

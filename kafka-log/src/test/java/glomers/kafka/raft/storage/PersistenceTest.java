@@ -8,6 +8,7 @@ import static glomers.kafka.testing.Requests.sendOf;
 import static glomers.kafka.testing.Setup.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.core.log.RaftView.ShownEntry;
 import glomers.core.message.HeapSize;
 import glomers.core.message.KafkaVerbs.OffsetMessage;
@@ -34,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -275,10 +277,19 @@ class PersistenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n1", "n2", "n3"}) // n2 ends in a torn record; n3 has tagged sources
+  @ValueSource(
+      strings = {"n1", "n2", "n3", "n5"}) // n2 ends in a torn record; n3 has tagged sources
   void a_journal_from_a_released_version_gives_the_same_replies(String node, @TempDir Path folder)
       throws IOException, InterruptedException {
     ReleasedJournals.assertAnswers(KafkaProgram::main, node, folder);
+  }
+
+  @Tag("seeded")
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n5"}) // in formats 1 and 3
+  void a_journal_that_has_lost_its_end_is_refused(String node, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    ReleasedJournals.assertRefusesLostEnd(KafkaProgram::main, node, folder, Seeds.atMost(20));
   }
 
   @Test

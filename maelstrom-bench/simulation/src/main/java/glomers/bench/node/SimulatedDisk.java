@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -52,6 +53,9 @@ public final class SimulatedDisk implements Disk {
    * synced until the next change.
    */
   private long archiveSizeAtLastChange;
+
+  /** How much of the content had been synced at the last kill; 0 if it was replaced since. */
+  private long syncedBytes;
 
   private Decisions.Subject decisions;
   private State state = State.WELL;
@@ -149,11 +153,15 @@ public final class SimulatedDisk implements Disk {
   }
 
   @Override
+  public OptionalLong syncedBytes() {
+    return OptionalLong.of(syncedBytes);
+  }
+
+  @Override
   public void recoverUpTo(long size) {
     byte[] rest = Arrays.copyOf(content(), (int) size);
     if (unsafe.isEmpty()) {
       store(new Change(rest, true, 0, 0), safe);
-      safe.write('\n');
     } else {
       replace(rest);
       unsafe.subList(0, unsafe.size() - 1).clear();
@@ -188,12 +196,10 @@ public final class SimulatedDisk implements Disk {
         unsafe.set(0, new Change(unsafe.getFirst().bytes, true, safeAtNanos, archive.size()));
       }
     }
-    var written = new ByteArrayOutputStream();
-    written.writeBytes(bytes);
     if (isNewFile) {
-      written.write('\n');
+      syncedBytes = 0;
     }
-    unsafe.add(new Change(written.toByteArray(), isNewFile, safeAtNanos, archiveSizeAtLastChange));
+    unsafe.add(new Change(bytes.clone(), isNewFile, safeAtNanos, archiveSizeAtLastChange));
     archiveSizeAtLastChange = archive.size();
   }
 
@@ -238,6 +244,7 @@ public final class SimulatedDisk implements Disk {
     archiveSizeAtLastChange = archive.size();
     byte[] pieces = lost.isEmpty() ? new byte[0] : lose(lost);
     lost.clear();
+    syncedBytes = unsafe.stream().anyMatch(Change::isNewFile) ? 0 : safe.size();
     if (pieces.length > 0) {
       unsafe.add(new Change(pieces, false, NEVER, archive.size()));
     }
@@ -251,17 +258,11 @@ public final class SimulatedDisk implements Disk {
     return all;
   }
 
-  /** Stores the batches whose sync has ended, each followed by the empty line that marks it. */
+  /** Stores the batches whose sync has ended. */
   private void storeSyncedBatches() {
     int synced = 0;
     while (synced < unsafe.size() && unsafe.get(synced).safeAtNanos <= loop.nowNanos()) {
-      Change change = unsafe.get(synced++);
-      store(change, safe);
-      boolean endsBatch =
-          synced == unsafe.size() || unsafe.get(synced).safeAtNanos != change.safeAtNanos;
-      if (endsBatch && !change.isNewFile) { // a new file already ends with its mark
-        safe.write('\n');
-      }
+      store(unsafe.get(synced++), safe);
     }
     unsafe.subList(0, synced).clear();
   }

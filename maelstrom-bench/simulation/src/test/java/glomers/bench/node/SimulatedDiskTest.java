@@ -291,7 +291,7 @@ final class SimulatedDiskTest {
   }
 
   @Test
-  void each_synced_batch_is_marked_although_no_other_batch_follows() {
+  void a_kill_keeps_the_synced_length_although_no_other_batch_follows() {
     var loop = new VirtualEventLoop();
     var disk = new SimulatedDisk(loop, "n0");
     disk.start(Decisions.drawnFrom(new Chance(1)).about("n0"));
@@ -301,6 +301,7 @@ final class SimulatedDiskTest {
     }
     disk.kill();
 
-    assertThat(disk.read()).asString(StandardCharsets.UTF_8).isEqualTo("a\n\nb\nc\n\n");
+    assertThat(disk.read()).asString(StandardCharsets.UTF_8).isEqualTo("a\nb\nc\n");
+    assertThat(disk.syncedBytes()).hasValue(6);
   }
 }

@@ -1,6 +1,7 @@
 package glomers.core.runtime.disk;
 
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,12 +14,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -31,15 +32,17 @@ public final class FileDisk implements Disk {
 
   private static final int CHUNK_BYTES = 1 << 16;
   private static final int MAX_BATCH_BYTES = 1 << 20;
-  private static final byte[] EMPTY_LINE = {'\n'};
 
   private final Path file;
+  private final JournalLocation location;
   private final Consumer<byte[]> out;
   private final Consumer<Throwable> onFailure;
-  private final Consumer<String> log;
   private final DiskBlockFile archive;
   private final Thread writer;
   private FileChannel channel;
+
+  /** Empty until a journal of an earlier format has been migrated. */
+  private Optional<JournalHeader> header;
 
   // Guarded by this object's lock.
   private Batch pending = new Batch();
@@ -47,14 +50,17 @@ public final class FileDisk implements Disk {
   private boolean isClosed;
   private boolean hasWriterEnded;
 
+  /** A new journal that has been written but not yet synced or renamed. */
+  private record Replacement(FileChannel channel, JournalHeader header) {}
+
   /** Changes to the journal, and the output that waits for them. */
   private static final class Batch {
     private final List<byte[]> appends = new ArrayList<>();
     private final List<byte[]> output = new ArrayList<>();
     private long bytes;
 
-    /** A new journal that has been written but not yet synced or renamed; null if there is none. */
-    private FileChannel replacement;
+    /** Null if this batch only appends. */
+    private Replacement replacement;
 
     /** Whether the node is blocked until this batch has been written. */
     private boolean isAwaited;
@@ -70,62 +76,23 @@ public final class FileDisk implements Disk {
    * @param out receives the node's output
    * @param onFailure receives the error if the writer thread fails
    * @param log receives diagnostic messages
-   * @throws UncheckedIOException if the file cannot be written, or is missing although the node has
-   *     an archive
+   * @throws UncheckedIOException if the file cannot be written, has been emptied, or is missing
+   *     although the node has an archive
    */
   public FileDisk(
       Path file, Consumer<byte[]> out, Consumer<Throwable> onFailure, Consumer<String> log) {
     this.file = file.toAbsolutePath();
+    this.location = new JournalLocation(this.file, log);
     this.out = out;
     this.onFailure = onFailure;
-    this.log = log;
-    String name = file.getFileName().toString().replace(".journal", "");
-    Path archiveFile = this.file.resolveSibling(name + ".archive");
-    this.archive = new DiskBlockFile(archiveFile);
-    requireJournalFor(archiveFile);
+    this.archive = new DiskBlockFile(location.archive());
     try {
-      Files.createDirectories(this.file.getParent());
-      channel = open(this.file);
+      channel = location.open();
+      header = JournalHeader.read(channel);
     } catch (IOException e) {
       throw cannotWrite(this.file, e);
     }
     writer = Thread.ofPlatform().daemon().name("journal").start(this::writeBatches);
-  }
-
-  /**
-   * Refuses an archive whose journal is gone. The node would start as if it were new, and could
-   * reuse offsets or vote twice in a term. A crash before the first sync also leaves an empty
-   * journal, but then the temporary file is still there.
-   */
-  private void requireJournalFor(Path archiveFile) {
-    boolean isMissing = !Files.exists(file);
-    boolean isEmptied = !Files.exists(temporaryFile()) && file.toFile().length() == 0;
-    if ((isMissing || isEmptied) && archiveFile.toFile().length() > 0) {
-      String text =
-          String.format(
-              Locale.ROOT,
-              "cannot use %s: it holds data, but its journal %s is %s. Restore the journal, or move"
-                  + " the archive aside too if the node may start without its data",
-              archiveFile,
-              file.getFileName(),
-              isMissing ? "missing" : "empty");
-      throw new UncheckedIOException(text, new IOException(text));
-    }
-  }
-
-  /** Opens and locks a file. A process that was just killed may still hold the lock. */
-  private FileChannel open(Path path) throws IOException {
-    FileChannel opened =
-        FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    if (opened.tryLock() != null) {
-      return opened;
-    }
-    log.accept("waiting for another process to release " + path);
-    try (opened) {
-      opened.lock();
-    }
-    return open(path); // the other process may have replaced the file
   }
 
   static UncheckedIOException cannotWrite(Path file, IOException e) {
@@ -154,22 +121,46 @@ public final class FileDisk implements Disk {
     return archive;
   }
 
+  @Override
+  public OptionalLong syncedBytes() {
+    return header.isPresent() ? OptionalLong.of(header.get().syncedBytes()) : OptionalLong.empty();
+  }
+
   /**
    * Rewrites the whole file before syncing it. After a failed sync, the kernel may consider pages
    * clean that never reached the disk.
    */
   @Override
   public void recoverUpTo(long size) throws IOException {
-    channel.truncate(size);
-    ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
-    for (long position = 0; position < size; position += channel.write(chunk.flip(), position)) {
-      chunk.clear();
-      channel.read(chunk, position);
+    if (header.isEmpty()) {
+      migrate(size);
+      return;
     }
+    long end = JournalHeader.fileSize(size);
+    channel.truncate(end);
+    copy(end, channel.position(0));
     channel.force(false);
     syncFolders(file);
-    markAsSynced();
-    channel.force(false);
+    header.get().markAsSynced();
+  }
+
+  /** Replaces a journal of an earlier format with a copy that has a header. */
+  private void migrate(long size) throws IOException {
+    FileChannel copy = location.openReplacement();
+    var replacement = new Replacement(copy, JournalHeader.create(copy));
+    copy(size, copy);
+    switchTo(replacement);
+  }
+
+  /** Writes the first bytes of the journal's file at the target's position. */
+  private void copy(long bytes, FileChannel target) throws IOException {
+    ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+    for (long position = 0; position < bytes; position += target.write(chunk.flip())) {
+      chunk.clear().limit((int) Math.min(CHUNK_BYTES, bytes - position));
+      if (channel.read(chunk, position) < 0) {
+        throw new EOFException("another process has truncated it");
+      }
+    }
   }
 
   @Override
@@ -191,12 +182,13 @@ public final class FileDisk implements Disk {
       awaitWriterWhile(() -> isReplacing);
     }
     try {
-      Files.deleteIfExists(temporaryFile());
-      FileChannel replacement = open(temporaryFile());
+      FileChannel temporary = location.openReplacement();
+      Replacement replacement;
       try {
-        write(pieces, replacement);
+        replacement = new Replacement(temporary, JournalHeader.create(temporary));
+        write(pieces, temporary);
       } catch (IOException | RuntimeException e) {
-        replacement.close();
+        temporary.close();
         throw e;
       }
       synchronized (this) {
@@ -207,10 +199,6 @@ public final class FileDisk implements Disk {
     } catch (IOException e) {
       throw cannotWrite(file, e);
     }
-  }
-
-  private Path temporaryFile() {
-    return file.resolveSibling(file.getFileName() + ".new");
   }
 
   /** Releases output once all earlier changes are durable. */
@@ -297,28 +285,24 @@ public final class FileDisk implements Disk {
     if (batch.replacement == null) {
       write(batch.appends.iterator(), channel);
       channel.force(false);
-      markAsSynced();
+      header.orElseThrow().markAsSynced();
       return;
     }
-    batch.appends.add(EMPTY_LINE);
-    write(batch.appends.iterator(), batch.replacement);
-    batch.replacement.force(false);
-    Files.move(temporaryFile(), file, StandardCopyOption.ATOMIC_MOVE);
-    syncFolders(file);
-    channel.close();
-    channel = batch.replacement;
+    write(batch.appends.iterator(), batch.replacement.channel());
+    switchTo(batch.replacement);
     synchronized (this) {
       isReplacing = false;
       notifyAll();
     }
   }
 
-  /**
-   * Appends the empty line that tells recovery not to truncate the records above it. The line needs
-   * no sync of its own: it survives a killed process, and recovery keeps intact records without it.
-   */
-  private void markAsSynced() throws IOException {
-    Channels.newOutputStream(channel).write(EMPTY_LINE);
+  private void switchTo(Replacement replacement) throws IOException {
+    replacement.header().complete();
+    location.install(replacement.channel());
+    syncFolders(file);
+    channel.close();
+    channel = replacement.channel();
+    header = Optional.of(replacement.header());
   }
 
   private static void write(Iterator<byte[]> pieces, FileChannel channel) throws IOException {

@@ -20,34 +20,39 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32;
 
 /**
- * A journal stored as lines of text. The header names the format and the node. Every other line
- * holds a record as JSON, followed by the CRC-32 of everything before it in the file:
+ * A journal stored as lines of text. The first line names the format and the node. Every other line
+ * holds a record as JSON, followed by the CRC-32 of all these lines up to that point:
  *
  * <pre>
  * maelstrom-core journal 1, node n0, records added
  * {"slot":"n0@1x2","sum":7} 5b0f8a13
- *
  * {"slot":"n0@1x2","sum":9} 1d6a8096
  * </pre>
  *
- * <p>Format 1 has a single record type, which the header names. Format 2 is used for a sealed
- * family of record types. Its header is {@code maelstrom-core journal 2, node n0}, and each line
- * starts with its type's name and a space. Record fields can be null in both formats. A family also
- * opens a file in format 1 whose record type belongs to it, and the first call to {@link
+ * <p>Format 1 has a single record type, which the first line names. Format 2 is used for a sealed
+ * family of record types. Its first line is {@code maelstrom-core journal 2, node n0}, and each
+ * line starts with its type's name and a space. Record fields can be null in both formats. A family
+ * also opens a file in format 1 whose record type belongs to it, and the first call to {@link
  * #compactIfNeeded} converts that file.
  *
- * <p>An empty line, which is not checksummed, marks everything above it as synced. It is written
- * before any message that depends on those records. A power failure can corrupt only the unsynced
- * lines below the last empty line, so recovery truncates the journal at the first corrupt one, and
- * logs that. It syncs the remaining records before the node sends any message. Corruption above an
- * empty line ends the node. In a file without empty lines, only the last line may be incomplete.
+ * <p>A file of format 3 has a {@link JournalHeader} above these lines, which records how much of
+ * them has been synced. A power failure can corrupt only the lines beyond that length, so recovery
+ * truncates the journal at the first corrupt one, and logs that. It syncs the remaining records
+ * before the node sends any message. If a synced line is corrupt or missing, the node exits.
+ *
+ * <p>A file without that header gets one when it is opened. In such a file, an empty line, which is
+ * not checksummed, marks everything above it as synced. If it has no empty lines, only its last
+ * line may be incomplete.
  *
  * <p>Not thread-safe.
  */
 public final class JournalFile<R extends PeerMessage> implements Journal<R> {
 
+  static final String REPAIR_ADVICE =
+      "The file is unchanged. See 'Recovering from damage' in maelstrom-core/docs/persistence.md";
+
   private static final String FORMAT = "maelstrom-core journal ";
-  private static final int NEWEST_FORMAT = 2;
+  private static final int NEWEST_FORMAT = 3;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final long MIN_GROWTH_BYTES = 1 << 20;
 
@@ -61,7 +66,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
   /** Covers every line in the file. */
   private CRC32 checksum = new CRC32();
 
-  /** The file's size without empty lines; 0 if there is no file yet. */
+  /** The size of the lines that are not empty; 0 if nothing has been stored yet. */
   private long size;
 
   /** The last snapshot's size is unknown after a restart, so the minimum applies. */
@@ -86,6 +91,8 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
       byte[] firstLine = reader.nextLine();
       if (firstLine != null) {
         recover(firstLine, reader, replay, log);
+      } else {
+        requireSyncedBytes(0, /* lineNumber= */ 1, /* isEnd= */ true);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + disk + ": " + e.getMessage(), e);
@@ -101,7 +108,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
   /** Validates the header, and returns the record name that it declares; empty in format 2. */
   private String readHeader(byte[] bytes) {
     if (!isComplete(bytes)) {
-      throw unusable("its first line is incomplete");
+      throw unusable("its header is incomplete. " + REPAIR_ADVICE);
     }
     String line = new String(bytes, 0, bytes.length - 1, StandardCharsets.UTF_8);
     if (!line.equals(header)) {
@@ -130,6 +137,12 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
       if (version.matches("[0-9]{1,9}") && Integer.parseInt(version) > NEWEST_FORMAT) {
         return "it was written by a newer release, in format " + version;
       }
+      if (version.equals(Integer.toString(NEWEST_FORMAT))) {
+        return "its header is corrupt. " + REPAIR_ADVICE;
+      }
+    }
+    if (line.contains("\0")) {
+      return "its header is corrupt. " + REPAIR_ADVICE;
     }
     return String.format(Locale.ROOT, "it begins with '%.80s' instead of '%s'", line, header);
   }
@@ -157,11 +170,12 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
         break;
       }
     }
+    requireSyncedBytes(size + emptyLines, lineNumber, /* isEnd= */ line == null);
     long truncatedBytes = 0;
     for (; line != null; line = reader.nextLine()) {
-      boolean wasSynced = emptyLines > 0 ? hasSyncMark(line) : isComplete(line);
-      if (wasSynced) {
-        throw unusable("line " + lineNumber + " is corrupt, or an earlier line is missing");
+      boolean isMarked = emptyLines > 0 ? hasSyncMark(line) : isComplete(line);
+      if (isMarked && disk.syncedBytes().isEmpty()) {
+        throw corrupt(lineNumber);
       }
       truncatedBytes += line.length;
     }
@@ -180,6 +194,29 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     }
   }
 
+  /** Refuses a journal whose intact lines end before its synced length. */
+  private void requireSyncedBytes(long intactBytes, long lineNumber, boolean isEnd) {
+    long lostBytes = disk.syncedBytes().orElse(0) - intactBytes;
+    if (lostBytes > 0) {
+      throw isEnd
+          ? unusable(lostBytes + " synced bytes are missing at its end. " + REPAIR_ADVICE)
+          : corrupt(lineNumber);
+    }
+  }
+
+  private UncheckedIOException corrupt(long lineNumber) {
+    return unusable(
+        String.format(
+            Locale.ROOT,
+            "line %d is corrupt, or an earlier line is missing. %s",
+            lineInFile(lineNumber),
+            REPAIR_ADVICE));
+  }
+
+  private long lineInFile(long lineNumber) {
+    return disk.syncedBytes().isPresent() ? JournalHeader.LINES + lineNumber : lineNumber;
+  }
+
   /** Several programs may use one record name, so a foreign record can pass the header's check. */
   private void replayLine(byte[] line, long lineNumber, String defaultName, Consumer<R> replay) {
     try {
@@ -192,7 +229,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
               Locale.ROOT,
               "this program cannot replay line %d. If another program wrote the file, give each program its"
                   + " own %s folder; otherwise keep the file and report a bug (%s)",
-              lineNumber,
+              lineInFile(lineNumber),
               Journal.OPTION,
               e instanceof NullPointerException ? "a field is missing" : e));
     }
@@ -238,7 +275,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
   @Override
   public void append(R record) {
     if (size == 0) {
-      rewrite(List.of(record)); // the file is created lazily, which keeps startup fast
+      rewrite(List.of(record)); // the first line is written lazily, which keeps startup fast
       return;
     }
     byte[] line = encode(record, checksum);

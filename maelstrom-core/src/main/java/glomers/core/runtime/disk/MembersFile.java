@@ -69,7 +69,8 @@ public final class MembersFile {
   }
 
   private static boolean hasData(Path folder, String node) {
-    return folder.resolve(node + ".journal").toFile().length() > 0;
+    long bytes = folder.resolve(node + ".journal").toFile().length();
+    return bytes > 0 && bytes != JournalHeader.UNUSED_JOURNAL.length;
   }
 
   private static void requireMembers(Path file, List<String> members) throws IOException {

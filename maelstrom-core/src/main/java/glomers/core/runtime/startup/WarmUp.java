@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -227,6 +228,11 @@ public final class WarmUp implements Platform, Disk {
   @Override
   public InputStream read() {
     return InputStream.nullInputStream();
+  }
+
+  @Override
+  public OptionalLong syncedBytes() {
+    return OptionalLong.of(0);
   }
 
   @Override

@@ -3,6 +3,7 @@ package glomers.core.runtime.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import glomers.core.runtime.disk.RecordingFileSystem.Action;
 import glomers.core.runtime.disk.RecordingFileSystem.Event;
@@ -13,6 +14,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -40,7 +42,7 @@ final class FileDiskTest {
   private static final String FOLDER = "data";
   private static final String PARENT_FOLDER = "";
   private static final Event OUTPUT = new Event(Action.OUTPUT, "");
-  private static final Event MARK = write(JOURNAL);
+  private static final Event HEADER_UPDATE = write(JOURNAL);
   private static final byte[] FULL_BATCH = new byte[1 << 20];
 
   @TempDir private Path root;
@@ -55,6 +57,10 @@ final class FileDiskTest {
   void create() {
     files = new RecordingFileSystem(root);
     open();
+    disk.replace(new byte[0]);
+    disk.close();
+    open();
+    files.takeEvents();
   }
 
   @AfterEach
@@ -71,7 +77,8 @@ final class FileDiskTest {
     disk.append(line("b"));
     acknowledge();
 
-    assertThat(files.takeEvents()).containsExactly(write(JOURNAL), sync(JOURNAL), MARK, OUTPUT);
+    assertThat(files.takeEvents())
+        .containsExactly(write(JOURNAL), sync(JOURNAL), HEADER_UPDATE, OUTPUT);
   }
 
   @Test
@@ -82,7 +89,7 @@ final class FileDiskTest {
   }
 
   @Test
-  void one_empty_line_follows_each_synced_batch() {
+  void the_header_records_the_length_of_the_last_synced_batch() {
     disk.replace(line("snapshot"));
     acknowledge();
     disk.append(line("a"));
@@ -90,8 +97,10 @@ final class FileDiskTest {
     acknowledge();
     disk.append(line("c"));
     disk.close();
+    open();
 
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("snapshot\n\na\nb\n\nc\n\n");
+    assertThat(disk.read()).hasContent("snapshot\na\nb\nc\n");
+    assertThat(disk.syncedBytes()).hasValue("snapshot\na\nb\nc\n".length());
   }
 
   @Test
@@ -116,7 +125,7 @@ final class FileDiskTest {
     disk.append(line("later"));
     acknowledge();
 
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("snapshot\nlater\n\n");
+    assertThat(content()).isEqualTo("snapshot\nlater\n");
   }
 
   @Test
@@ -127,7 +136,7 @@ final class FileDiskTest {
 
     assertThat(files.takeEvents())
         .containsSubsequence(rename(SNAPSHOT), write(SNAPSHOT), rename(SNAPSHOT));
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("second\n\n");
+    assertThat(content()).isEqualTo("second\n");
   }
 
   @Test
@@ -137,27 +146,23 @@ final class FileDiskTest {
     disk.replace(line("short"));
     acknowledge();
 
-    assertThat(root.resolve(JOURNAL)).hasSize("short\n\n".length());
+    assertThat(content()).isEqualTo("short\n");
   }
 
   @Test
   void recovery_rewrites_and_syncs_the_intact_records_before_it_marks_them_as_durable()
       throws IOException {
-    Files.writeString(root.resolve(JOURNAL), "intact\na torn record");
+    Files.writeString(root.resolve(JOURNAL), "intact\na torn record", StandardOpenOption.APPEND);
     disk.read().readAllBytes();
     disk.recoverUpTo("intact\n".length());
     assertThat(files.takeEvents())
         .containsExactly(
-            write(JOURNAL),
-            sync(JOURNAL),
-            sync(FOLDER),
-            sync(PARENT_FOLDER),
-            write(JOURNAL),
-            sync(JOURNAL));
+            write(JOURNAL), sync(JOURNAL), sync(FOLDER), sync(PARENT_FOLDER), HEADER_UPDATE);
+    assertThat(disk.syncedBytes()).hasValue("intact\n".length());
 
     disk.append(line("a"));
     acknowledge();
-    assertThat(root.resolve(JOURNAL)).content().isEqualTo("intact\n\na\n\n");
+    assertThat(content()).isEqualTo("intact\na\n");
   }
 
   @Test
@@ -173,7 +178,7 @@ final class FileDiskTest {
             sync(PARENT_FOLDER),
             write(JOURNAL),
             sync(JOURNAL),
-            MARK,
+            HEADER_UPDATE,
             OUTPUT);
 
     disk.archive().append(line("second"));
@@ -207,7 +212,8 @@ final class FileDiskTest {
     disk.outputWhenSafe(FULL_BATCH);
     disk.close();
     assertThat(files.takeEvents()).doesNotContain(OUTPUT);
-    assertThat(root.resolve(JOURNAL)).content().as("no mark").isEqualTo("a\n");
+    open();
+    assertThat(disk.syncedBytes()).hasValue(0);
   }
 
   @Test
@@ -218,7 +224,7 @@ final class FileDiskTest {
 
     assertThat(files.takeEvents())
         .containsExactly(
-            write(JOURNAL), sync(JOURNAL), write(JOURNAL), sync(JOURNAL), MARK, OUTPUT);
+            write(JOURNAL), sync(JOURNAL), write(JOURNAL), sync(JOURNAL), HEADER_UPDATE, OUTPUT);
   }
 
   @Test
@@ -263,7 +269,7 @@ final class FileDiskTest {
     reader.release();
     closing.join();
 
-    assertThat(root.resolve(JOURNAL)).content().endsWith("last\n\n");
+    assertThat(root.resolve(JOURNAL)).content().endsWith("last\n");
   }
 
   @Test
@@ -326,6 +332,12 @@ final class FileDiskTest {
               outcomes.release();
             },
             log::add);
+  }
+
+  /** Returns the journal's text below its header. */
+  private String content() {
+    String file = contentOf(root.resolve(JOURNAL).toFile(), StandardCharsets.UTF_8);
+    return file.substring((int) JournalHeader.fileSize(0));
   }
 
   /** Sends a reply, and waits until the writer thread has released it or has failed. */

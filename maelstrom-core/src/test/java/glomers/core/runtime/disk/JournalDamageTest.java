@@ -1,10 +1,10 @@
 package glomers.core.runtime.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.PeerMessage;
-import glomers.core.testing.MemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,12 +35,12 @@ final class JournalDamageTest {
   /** The file at the moment of the last reply, which is what {@code kill -9} would leave. */
   private byte[] afterKill;
 
-  private byte[] afterCleanExit;
+  private Path file;
 
   @BeforeEach
   @Timeout(FileDiskTest.DEADLOCK_SECONDS)
   void writeJournal(@TempDir Path folder) throws InterruptedException {
-    Path file = folder.resolve("n0.journal");
+    file = folder.resolve("n0.journal");
     BlockingQueue<byte[]> contentAtReply = new LinkedBlockingQueue<>();
     var disk = new FileDisk(file, _ -> contentAtReply.add(read(file)), Assertions::fail, _ -> {});
     var journal = new JournalFile<>(disk, "n0", Added.class, _ -> {}, _ -> {});
@@ -49,92 +50,73 @@ final class JournalDamageTest {
       afterKill = contentAtReply.take();
     }
     disk.close();
-    afterCleanExit = read(file);
-  }
-
-  @Test
-  void no_changed_byte_deletes_an_acknowledged_record_after_a_clean_exit() throws IOException {
-    changeEachByte(afterCleanExit);
   }
 
   @Test
   void no_changed_byte_deletes_an_acknowledged_record_after_a_kill() throws IOException {
-    changeEachByte(afterKill);
-  }
-
-  /** The header is written atomically, so no crash can truncate it. */
-  @Test
-  void a_journal_that_is_truncated_anywhere_after_its_header_opens_with_its_complete_records() {
-    String text = new String(afterKill, StandardCharsets.UTF_8);
-    for (int length = text.indexOf('\n') + 1; length <= text.length(); length++) {
-      String completeLines = text.substring(0, text.lastIndexOf('\n', length - 1));
-      int records = (int) completeLines.lines().filter(line -> line.startsWith("{")).count();
-
-      assertThat(replay(diskWith(Arrays.copyOf(afterKill, length))))
-          .as("the first %d bytes", length)
-          .isEqualTo(ACKNOWLEDGED.subList(0, records));
-    }
-  }
-
-  /** The zeros also erase the marks of the syncs, so the damage looks like a torn write. */
-  @Test
-  void a_journal_whose_end_is_zeroed_loses_the_acknowledged_records_there_and_logs_that() {
-    byte[] zeroed = afterKill.clone();
-    int secondBatch = new String(zeroed, StandardCharsets.UTF_8).indexOf("{\"delta\":3}");
-    Arrays.fill(zeroed, secondBatch, zeroed.length, (byte) 0);
-    List<Added> records = new ArrayList<>();
-    List<String> log = new ArrayList<>();
-
-    var _ = new JournalFile<>(diskWith(zeroed), "n0", Added.class, records::add, log::add);
-
-    assertThat(records).isEqualTo(ACKNOWLEDGED.subList(0, BATCH_RECORDS));
-    assertThat(log).singleElement().asString().startsWith("truncated an incomplete write");
-  }
-
-  @Test
-  void a_hole_anywhere_in_an_unsynced_batch_needs_no_repair() {
-    byte[] unmarked = Arrays.copyOf(afterKill, afterKill.length - 1);
-    int previousMark = new String(unmarked, StandardCharsets.UTF_8).lastIndexOf("\n\n") + 1;
-    List<Added> synced = ACKNOWLEDGED.subList(0, ACKNOWLEDGED.size() - BATCH_RECORDS);
-    for (int from = previousMark; from < unmarked.length; from++) {
-      for (int to = from + 1; to <= unmarked.length; to++) {
-        byte[] torn = unmarked.clone();
-        Arrays.fill(torn, from, to, (byte) 0);
-
-        assertThat(replay(diskWith(torn))).as("bytes %d to %d", from, to).containsSequence(synced);
-      }
-    }
-  }
-
-  private static void changeEachByte(byte[] intact) throws IOException {
-    for (int position = 0; position < intact.length; position++) {
-      for (int value : new int[] {intact[position] ^ 1, 0, '\n', '\r', ' ', 'a', 0xFF}) {
-        byte[] damaged = intact.clone();
+    for (int position = 0; position < afterKill.length; position++) {
+      for (int value : new int[] {afterKill[position] ^ 1, 0, '\n', '\r', ' ', 'a', 0xFF}) {
+        byte[] damaged = afterKill.clone();
         damaged[position] = (byte) value;
-        Disk disk = diskWith(damaged);
+        Files.write(file, damaged);
         String change = "byte " + position + " changed to " + value;
         try {
-          assertThat(replay(disk)).as(change).isEqualTo(ACKNOWLEDGED);
+          assertThat(replay()).as(change).isEqualTo(ACKNOWLEDGED);
         } catch (UncheckedIOException refusal) {
           assertThat(refusal.getMessage())
               .as(change)
-              .containsAnyOf("is corrupt", "begins with", "CRLF");
-          assertThat(disk.read().readAllBytes()).as(change).isEqualTo(damaged);
+              .containsAnyOf("is corrupt", "begins with", "CRLF", "newer release");
+          assertThat(file).as(change).hasBinaryContent(damaged);
         }
       }
     }
   }
 
-  private static Disk diskWith(byte[] content) {
-    var disk = new MemoryDisk();
-    disk.replace(content);
-    return disk;
+  @Test
+  void a_journal_that_is_cut_or_zeroed_from_any_byte_on_is_refused() throws IOException {
+    for (int length = 0; length < afterKill.length; length++) {
+      byte[] cut = Arrays.copyOf(afterKill, length);
+      for (byte[] damaged : List.of(cut, Arrays.copyOf(cut, afterKill.length))) {
+        Files.write(file, damaged);
+
+        assertThatThrownBy(this::replay, "%d intact bytes of %d", length, damaged.length)
+            .isInstanceOf(UncheckedIOException.class)
+            .hasMessageContainingAll(file.toString(), "Recovering from damage");
+        assertThat(file).hasBinaryContent(damaged);
+      }
+    }
   }
 
-  private static List<Added> replay(Disk disk) {
-    List<Added> records = new ArrayList<>();
-    var _ = new JournalFile<>(disk, "n0", Added.class, records::add, _ -> {});
-    return records;
+  @Test
+  void a_torn_update_of_the_header_leaves_only_the_last_batch_unprotected() throws IOException {
+    String text = new String(afterKill, StandardCharsets.UTF_8);
+    long contentBytes = afterKill.length - JournalHeader.fileSize(0);
+    byte[] torn = afterKill.clone();
+    torn[text.indexOf(HexFormat.of().toHexDigits(contentBytes))] = 'f';
+    int lastBatch = text.indexOf("{\"delta\":5}");
+
+    Files.write(file, Arrays.copyOf(torn, lastBatch - 1));
+    assertThatThrownBy(this::replay).hasMessageContaining("is corrupt");
+
+    Files.write(file, Arrays.copyOf(torn, lastBatch));
+    assertThat(replay()).isEqualTo(ACKNOWLEDGED.subList(0, ACKNOWLEDGED.size() - BATCH_RECORDS));
+  }
+
+  private List<Added> replay() {
+    return replay(file);
+  }
+
+  /** Opens a journal on a file system whose syncs take no time, and returns its records. */
+  static List<Added> replay(Path file) {
+    Path journal = new RecordingFileSystem(file.getParent()).getPath(file.toString());
+    var disk = new FileDisk(journal, _ -> {}, Assertions::fail, _ -> {});
+    try {
+      List<Added> records = new ArrayList<>();
+      var _ = new JournalFile<>(disk, "n0", Added.class, records::add, _ -> {});
+      return records;
+    } finally {
+      disk.close();
+    }
   }
 
   private static byte[] read(Path file) {

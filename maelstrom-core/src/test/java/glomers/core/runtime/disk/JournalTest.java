@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -133,15 +134,57 @@ class JournalTest {
     assertThat(file).as("a second attempt must fail in the same way").doesNotExist();
 
     Files.createFile(file);
-    assertThatThrownBy(this::sumAfter).hasMessageContaining("its journal n0.journal is empty");
+    Files.writeString(folder.resolve("n0.members"), "n0\n");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("n0.journal: it is empty");
     assertThat(archive).hasContent("a block");
   }
 
   @Test
-  void a_crash_before_the_first_sync_may_leave_blocks_beside_an_empty_journal() throws IOException {
-    Files.writeString(folder.resolve("n0.archive"), "a block\n");
+  void an_emptied_journal_is_refused_with_or_without_its_other_files() throws IOException {
+    sumAfter(3);
+    Files.write(file, new byte[0]);
+    assertThatThrownBy(this::sumAfter).hasMessageContainingAll(file.toString(), "it is empty");
+
+    Files.delete(folder.resolve("n0.members"));
+    Files.delete(folder.resolve("n0.format"));
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("it is empty");
+    assertThat(file).isEmptyFile();
+  }
+
+  @Test
+  void a_node_starts_anew_once_its_damaged_journal_has_been_moved_aside() throws IOException {
+    sumAfter(3);
+    Files.move(file, folder.resolve("damaged"));
+
+    assertThat(sumAfter(4)).isEqualTo(4);
+  }
+
+  @Test
+  void a_node_that_has_stored_nothing_starts_again_in_any_cluster() throws IOException {
+    sumAfter();
+    Files.writeString(folder.resolve("n0.members"), "n0\nn1\n");
+
+    assertThat(sumAfter(3)).isEqualTo(3);
+    assertThat(words.size()).isZero();
+  }
+
+  @Test
+  void the_unused_empty_journal_of_an_earlier_format_opens_once() throws IOException {
     Files.createFile(file);
-    Files.createFile(folder.resolve("n0.journal.new"));
+    Files.writeString(folder.resolve("n0.members"), "n0\n");
+    assertThat(sumAfter(3)).isEqualTo(3);
+
+    Files.write(file, new byte[0]);
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("it is empty");
+  }
+
+  @Test
+  void in_an_earlier_format_a_crash_may_have_left_blocks_beside_an_empty_journal()
+      throws IOException {
+    Files.writeString(folder.resolve("n0.archive"), "a block\n");
+    Files.writeString(folder.resolve("n0.members"), "n0\n");
+    Files.createFile(file);
+    Files.writeString(folder.resolve("n0.journal.new"), FORMAT_1);
     assertThat(sumAfter(3)).isEqualTo(3);
   }
 
@@ -194,7 +237,7 @@ class JournalTest {
     reopen(journal -> journal.append(new Total(7, "")));
     assertThat(reopen(journal -> journal.compactIfNeeded(() -> List.of(new Total(7, "all")))))
         .containsExactly(new Delta(3), new Delta(4), new Total(7, ""));
-    assertThat(Files.readString(file)).startsWith("maelstrom-core journal 2, node n0\ntotal {");
+    assertThat(Files.readString(file)).contains("\nmaelstrom-core journal 2, node n0\ntotal {");
     assertThat(reopen(journal -> {})).containsExactly(new Total(7, "all"));
   }
 
@@ -249,22 +292,36 @@ class JournalTest {
   @Test
   void a_snapshot_replaces_all_earlier_records() throws IOException {
     assertThat(sumAfter(1, 2, 0, 3)).isEqualTo(6);
-    assertThat(Files.readAllLines(file)).hasSize(4).last().isEqualTo("");
+    assertThat(Files.readAllLines(file)).hasSize(JournalHeader.LINES + 3);
     assertThat(sumAfter(4)).isEqualTo(10);
-    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("n0.journal", "n0.members");
+    assertThat(folder.toFile().list())
+        .containsExactlyInAnyOrder("n0.journal", "n0.members", "n0.format");
   }
 
   @Test
-  void a_journal_from_the_first_release_is_read() throws IOException {
+  void a_journal_from_the_first_release_is_read_and_protected_from_then_on() throws IOException {
     Files.writeString(file, FORMAT_1);
     assertThat(sumAfter()).isEqualTo(7);
+
+    edit("(?m)^.*delta\":4.*\n", "");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("21 synced bytes are missing");
+  }
+
+  @Test
+  void in_an_earlier_format_an_empty_line_marks_the_lines_above_it_as_synced() throws IOException {
+    String marked = FORMAT_1.replace("577a\n", "577a\n\n");
+    Files.writeString(file, marked.replace(":4", ":5") + "\n");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("line 4 is corrupt");
+
+    Files.writeString(file, marked.replace(":4", ":5"));
+    assertThat(sumAfter(10)).isEqualTo(13);
+    assertThat(sumAfter()).isEqualTo(13);
   }
 
   @Test
   void an_incomplete_last_record_is_truncated_and_logged() throws IOException {
-    sumAfter(1, 2, 3);
-    byte[] bytes = Files.readAllBytes(file);
-    Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
+    sumAfter(1, 2);
+    Files.writeString(file, "{\"delta\":3} 0e", StandardOpenOption.APPEND);
     assertThat(sumAfter(10)).isEqualTo(13);
     assertThat(words.toString(StandardCharsets.UTF_8))
         .contains("truncated an incomplete write", file.toString());
@@ -285,8 +342,10 @@ class JournalTest {
   void corruption_after_the_last_sync_is_truncated(String what, String by, long left)
       throws IOException {
     sumAfter(1);
+    String synced = Files.readString(file);
     sumAfter(2, 4, 8);
-    edit("\n\\z", ""); // the power failed before the batch was synced and marked
+    // The power failed before the batch was synced, so the header is still the old one.
+    Files.writeString(file, synced + Files.readString(file).substring(synced.length()));
     edit(what, by);
     assertThat(sumAfter(100)).isEqualTo(left + 100);
     assertThat(sumAfter()).isEqualTo(left + 100);
@@ -298,21 +357,22 @@ class JournalTest {
     sumAfter(2, 4);
     sumAfter(8);
     edit("delta\":2", "delta\":5");
-    assertThatThrownBy(this::sumAfter).hasMessageContaining("line 5 is corrupt");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("line 6 is corrupt");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "delta\":2,            delta\":5,              line 3 is corrupt",
-    "(?m)^.*delta\":2.*\\n, '',                    line 3 is corrupt",
-    "(?s)\"delta\":3.*,    '\n',                   line 4 is corrupt",
+    "delta\":2,            delta\":5,              line 6 is corrupt",
+    "(?m)^.*delta\":2.*\\n, '',                    line 6 is corrupt",
+    "(?s)\"delta\":3.*,    '\n',                   line 7 is corrupt",
+    "(?s).\"delta\":3.*,   '',                     21 synced bytes are missing",
     "node n0,              node n1,                node n1",
     "records added,        records taken,          records taken",
-    "journal 1,            journal 3,              newer release",
+    "journal 3,            journal 4,              newer release",
     "journal 1,            journal x,              begins with",
     "'\n',                 '\r\n',                 changed to CRLF",
     "^,                    '\uFEFF',               byte order mark",
-    "(?s)^.*$,             maelstrom-core jour,    first line is incomplete",
+    "(?s)^.*$,             maelstrom-core jour,    header is incomplete",
     "^.*,                  hello,                  begins with",
   })
   void a_corrupt_or_foreign_journal_stops_the_node_and_is_left_unchanged(
@@ -387,9 +447,9 @@ class JournalTest {
     open(disk, _ -> {}).append(new Total(7, null));
 
     assertThatThrownBy(() -> open(disk, change -> Objects.requireNonNull(((Total) change).note())))
-        .hasMessageContainingAll("cannot replay line 2", "a field is missing");
+        .hasMessageContainingAll("cannot replay line 5", "a field is missing");
     assertThatThrownBy(() -> open(disk, Delta.class::cast))
-        .hasMessageContainingAll("cannot replay line 2", "ClassCastException");
+        .hasMessageContainingAll("cannot replay line 5", "ClassCastException");
   }
 
   @Test

@@ -96,17 +96,18 @@ final class RecordingChannel extends FileChannel {
   }
 
   @Override
+  public FileChannel position(long position) throws IOException {
+    real.position(position);
+    return this;
+  }
+
+  @Override
   public FileChannel truncate(long size) throws IOException {
     real.truncate(size);
     return this;
   }
 
   // FileDisk uses none of the remaining methods.
-
-  @Override
-  public FileChannel position(long position) {
-    throw new UnsupportedOperationException();
-  }
 
   @Override
   public long read(ByteBuffer[] targets, int offset, int length) {

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Forwards to the real file system, and records the operations that decide what survives a power
@@ -55,6 +56,9 @@ final class RecordingFileSystem extends FileSystem {
   /** If set, the next attempt to lock a file finds it locked by another process. */
   volatile boolean isLocked;
 
+  /** Is called before each write, and after each other action. */
+  volatile Consumer<Event> observer = _ -> {};
+
   final AtomicInteger openFiles = new AtomicInteger();
 
   private final Path root;
@@ -69,6 +73,7 @@ final class RecordingFileSystem extends FileSystem {
   /** Records an event. Consecutive writes to one file count as one. */
   synchronized void record(Action action, String name) {
     Event event = new Event(action, name);
+    observer.accept(event);
     if (action != Action.WRITE || events.isEmpty() || !events.getLast().equals(event)) {
       events.add(event);
     }

@@ -1,0 +1,124 @@
+package glomers.core.runtime.disk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * Creates, locks and replaces the file of a journal. The file always comes into place by a rename,
+ * so no crash can leave it empty.
+ *
+ * @param file the journal's absolute path
+ * @param log receives diagnostic messages
+ */
+record JournalLocation(Path file, Consumer<String> log) {
+
+  Path archive() {
+    return sibling(".archive");
+  }
+
+  private Path temporaryFile() {
+    return sibling(".journal.new");
+  }
+
+  /** Exists beside every journal of format 3. */
+  private Path formatMarker() {
+    return sibling(".format");
+  }
+
+  private Path sibling(String extension) {
+    return file.resolveSibling(file.getFileName().toString().replace(".journal", "") + extension);
+  }
+
+  /**
+   * Opens and locks the journal, and creates it if necessary.
+   *
+   * @throws UncheckedIOException if the journal has been emptied, or is missing although the node
+   *     has an archive. The node would start as if it were new, and could reuse offsets or vote
+   *     twice in a term
+   */
+  FileChannel open() throws IOException {
+    Files.createDirectories(file.getParent());
+    if (Files.notExists(file)) {
+      if (hasArchive()) {
+        throw refusal(
+            "cannot use %s: it holds data, but its journal %s is missing. Restore the journal, or"
+                + " move the archive aside too if the node may start without its data",
+            archive(), file.getFileName());
+      }
+      create();
+    } else if (Files.size(file) == 0) {
+      if (!isUnusedInEarlierFormat()) {
+        throw refusal("cannot use %s: it is empty. %s", file, JournalFile.REPAIR_ADVICE);
+      }
+      create();
+      FileDisk.syncFolders(file); // the marker must not survive without the new file
+    }
+    if (Files.notExists(formatMarker())) {
+      FileChannel.open(formatMarker(), StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+    }
+    return lock(file);
+  }
+
+  private boolean hasArchive() {
+    return archive().toFile().length() > 0;
+  }
+
+  /**
+   * In formats 1 and 2, a journal was empty until its first sync. A crash before that sync could
+   * leave blocks in the archive, but then also left the temporary file.
+   */
+  private boolean isUnusedInEarlierFormat() {
+    return Files.notExists(formatMarker())
+        && Files.exists(sibling(".members"))
+        && (!hasArchive() || Files.exists(temporaryFile()));
+  }
+
+  private void create() throws IOException {
+    try (FileChannel created = lock(temporaryFile())) {
+      if (file.toFile().length() == 0) { // another process may have been faster
+        Channels.newOutputStream(created.truncate(0)).write(JournalHeader.UNUSED_JOURNAL);
+        install(created);
+      }
+    }
+  }
+
+  /** Opens and locks an empty temporary file. */
+  FileChannel openReplacement() throws IOException {
+    Files.deleteIfExists(temporaryFile());
+    return lock(temporaryFile());
+  }
+
+  /** Syncs the temporary file, and gives it the journal's name. */
+  void install(FileChannel replacement) throws IOException {
+    replacement.force(false);
+    Files.move(temporaryFile(), file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Opens and locks a file. A process that was just killed may still hold the lock. */
+  private FileChannel lock(Path path) throws IOException {
+    FileChannel opened =
+        FileChannel.open(
+            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    if (opened.tryLock() != null) {
+      return opened;
+    }
+    log.accept("waiting for another process to release " + path);
+    try (opened) {
+      opened.lock();
+    }
+    return lock(path); // the other process may have replaced the file
+  }
+
+  private static UncheckedIOException refusal(String format, Object... arguments) {
+    String text = String.format(Locale.ROOT, format, arguments);
+    return new UncheckedIOException(text, new IOException(text));
+  }
+}
