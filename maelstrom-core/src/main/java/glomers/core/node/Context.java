@@ -26,8 +26,7 @@ public interface Context {
    * node until it crashes or exits.
    *
    * <p>The ID consists of {@link #self}, an {@code @}, and 64 random bits in base 36. It is unique
-   * across nodes and restarts, and does not depend on a clock. After 1,000 restarts of one node,
-   * the probability of any collision is about 3 in 10^14.
+   * across nodes and restarts, and does not depend on a clock.
    */
   String incarnation();
 
