@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.MessageText;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.plan.DecisionName;
@@ -113,8 +114,8 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, L
     Map<String, Long> counts = new HashMap<>();
     List<Sent> sent = new ArrayList<>();
     for (TracedMessage message : run.messages()) {
-      if (!message.involvesClient()) {
-        String link = message.src() + ">" + message.dest();
+      if (!message.involvesClient() && !Packet.isClient(message.namedSrc())) {
+        String link = message.link();
         long count = message.isCopy() ? counts.get(link) : counts.merge(link, 1L, Long::sum);
         int copy = message.isCopy() ? 1 : 0;
         sent.add(new Sent(new DecisionName(Kind.HOLD, link, count - 1, copy), message));

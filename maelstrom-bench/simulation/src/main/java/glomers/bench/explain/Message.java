@@ -86,7 +86,7 @@ final class Message {
     return traced.hasArrived();
   }
 
-  /** Returns the link under the name that its decisions have, such as {@code n0>n1}. */
+  /** Returns the sender and the receiver, such as {@code n0>n1}. */
   String link() {
     return src() + ">" + dest();
   }
@@ -179,9 +179,12 @@ final class Message {
     return !id.isEmpty() && !isReply();
   }
 
-  /** Returns whether this message is a request that arrived and got no reply. */
+  /**
+   * Returns whether this message is a request that arrived, and whose sender awaits a reply in
+   * vain.
+   */
   boolean isUnanswered() {
-    return isRequest() && hasArrived() && reply == null;
+    return isRequest() && hasArrived() && reply == null && !traced.hasAlias();
   }
 
   boolean isFromClient() {

@@ -183,25 +183,26 @@ final class RecordQueries {
   }
 
   /**
-   * Returns whether a node may have sent a message in the name of a client or of another node. If
-   * so, the record does not show who sent what.
+   * Returns whether a node may have sent a message in the name of a client or of another node.
+   * Maelstrom and earlier releases record only that name, so their messages must betray it.
    */
   boolean hasForgedSenders() {
     Map<String, String> receivers = new HashMap<>();
     Set<String> initialized = new HashSet<>();
-    return messages()
-        .filter(Message::isFromClient)
-        .anyMatch(one ->
-            !one.isRequest()
-                || one.type().equals("init")
-                    && !one.traced().isCopy()
-                    && !initialized.add(one.src())
-                || one.isSetup()
-                    && one.reply().filter(reply -> !reply.src().equals(one.dest())).isPresent()
-                || !hasImpatientClients()
-                    && !receivers
-                        .computeIfAbsent(one.src() + " " + one.id(), _ -> one.dest())
-                        .equals(one.dest()));
+    return messages().anyMatch(one -> one.traced().hasAlias())
+        || messages()
+            .filter(Message::isFromClient)
+            .anyMatch(one ->
+                !one.isRequest()
+                    || one.type().equals("init")
+                        && !one.traced().isCopy()
+                        && !initialized.add(one.src())
+                    || one.isSetup()
+                        && one.reply().filter(reply -> !reply.src().equals(one.dest())).isPresent()
+                    || !hasImpatientClients()
+                        && !receivers
+                            .computeIfAbsent(one.src() + " " + one.id(), _ -> one.dest())
+                            .equals(one.dest()));
   }
 
   /**

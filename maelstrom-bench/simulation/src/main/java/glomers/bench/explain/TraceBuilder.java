@@ -228,7 +228,8 @@ final class TraceBuilder {
         && bursts.isEmpty()
         && !named.contains(reply.traced())
         && reply.reply().isEmpty()
-        && reply.src().equals(reply.request().orElseThrow().dest());
+        && reply.src().equals(reply.request().orElseThrow().dest())
+        && reply.dest().equals(reply.request().orElseThrow().src());
   }
 
   private Timed line(Message message, Optional<Message> reply, boolean isResent) {

@@ -244,14 +244,19 @@ public final class Network {
    * Sends a message that a node's program wrote. Records a protocol error if it is sent to another
    * server that Maelstrom may not have started yet. Maelstrom starts its services before the first
    * node, but the other nodes concurrently.
+   *
+   * @param src the name in the message, which need not be the node's
    */
-  public void sendFromProgram(String src, String dest, byte[] json) {
+  public void sendFromProgram(String node, String src, String dest, byte[] json) {
     boolean hasStarted =
-        Packet.isClient(dest) || src.equals(firstNode) && Services.NAMES.contains(dest);
+        Packet.isClient(dest) || node.equals(firstNode) && Services.NAMES.contains(dest);
     if (!areAllThere && !hasStarted) {
-      statistics.countError(ProtocolError.Kind.EARLY, src, dest);
+      statistics.countError(ProtocolError.Kind.EARLY, node, dest);
     }
-    send(src, dest, json);
+    if (!src.equals(node)) {
+      statistics.countError(ProtocolError.Kind.ALIAS, node, src);
+    }
+    send(node, src, dest, json);
   }
 
   /** Returns the ID that the next message will get. */
@@ -266,12 +271,17 @@ public final class Network {
   }
 
   public void send(String src, String dest, byte[] json) {
+    send(src, src, dest, json);
+  }
+
+  private void send(String sender, String src, String dest, byte[] json) {
     Link link =
         links
             .computeIfAbsent(src, unused -> new HashMap<>())
             .computeIfAbsent(dest, unused -> new Link(src, dest));
     Packet packet =
-        new Packet(nextId++, src, dest, loop.nowNanos(), json, link.subject, link.sent++, 0);
+        new Packet(
+            nextId++, sender, src, dest, loop.nowNanos(), json, link.subject, link.sent++, 0);
     report(packet, Fate.PENDING);
     // Random faults never drop a service's messages, but a plan may.
     boolean isPlanned = linkFaults == LinkFaults.AS_PLANNED && !packet.involvesClient();

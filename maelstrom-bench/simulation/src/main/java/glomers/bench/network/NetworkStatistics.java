@@ -46,7 +46,8 @@ public final class NetworkStatistics {
    * A violation of Maelstrom's protocol that this bench tolerates.
    *
    * @param node the first node that violated the protocol in this way
-   * @param object the recipient of the offending message, or the text or file that the node wrote
+   * @param object the recipient of the offending message, or the text, file or name that the node
+   *     wrote
    * @param count the total number of such violations
    */
   public record ProtocolError(String node, String object, long count) {
@@ -66,7 +67,9 @@ public final class NetworkStatistics {
        */
       SHARED_FILE,
       /** A reply that was late only because the network had delayed its request. */
-      DELAYED_REQUEST;
+      DELAYED_REQUEST,
+      /** A message whose {@code src} is not the node that wrote it. */
+      ALIAS;
 
       /** Returns whether this kind is a reply to a client that had disconnected, for any reason. */
       public boolean isLateReply() {

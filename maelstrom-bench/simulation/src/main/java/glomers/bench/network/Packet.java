@@ -11,6 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A message on the network, which looks only at the sender and the receiver to route it.
  *
  * @param id its number in this run, the same for all its copies
+ * @param sender the endpoint that wrote it. A node may put another name in {@code src}
+ * @param src the sender that the message names, by which Maelstrom routes and counts it
  * @param sentNanos when it was sent, on the loop's clock
  * @param json the whole message as a JSON object, without a line terminator; must not be modified
  * @param link the source of decisions for messages from its sender to its receiver
@@ -20,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 @SuppressWarnings("ArrayRecordComponent") // packets are never compared with equals
 public record Packet(
     long id,
+    String sender,
     String src,
     String dest,
     long sentNanos,
@@ -32,12 +35,12 @@ public record Packet(
 
   /** Creates a packet whose decisions all take their defaults. */
   public Packet(long id, String src, String dest, byte[] json) {
-    this(id, src, dest, 0, json, (kind, number, copy, usual, draw) -> usual, id, 0);
+    this(id, src, src, dest, 0, json, (kind, number, copy, usual, draw) -> usual, id, 0);
   }
 
   /** Returns the duplicate that the network adds. */
   Packet copied() {
-    return new Packet(id, src, dest, sentNanos, json, link, number, 1);
+    return new Packet(id, sender, src, dest, sentNanos, json, link, number, 1);
   }
 
   /** Returns the body; empty if the body is missing or is not an object. */

@@ -6,10 +6,12 @@ import java.nio.charset.StandardCharsets;
  * The fate of a message, or of one copy of it.
  *
  * @param id its number in its run, the same for all its copies
+ * @param src the node, client or service that wrote it
  * @param sentNanos when it was sent, since clients began; negative while nodes were set up
  * @param endNanos when it reached its fate; its send time if it was still in transit at the end
  * @param isCopy whether the network created it, as a duplicate or a retried client request
  * @param json the whole message as a JSON object on one line; empty if it was not kept
+ * @param namedSrc the {@code src} in the message. It differs if a node used another's name
  */
 public record TracedMessage(
     long id,
@@ -19,7 +21,21 @@ public record TracedMessage(
     Fate fate,
     long endNanos,
     boolean isCopy,
-    String json) {
+    String json,
+    String namedSrc) {
+
+  /** Creates the record of a message that names its real sender, as far as is known. */
+  public TracedMessage(
+      long id,
+      String src,
+      String dest,
+      long sentNanos,
+      Fate fate,
+      long endNanos,
+      boolean isCopy,
+      String json) {
+    this(id, src, dest, sentNanos, fate, endNanos, isCopy, json, src);
+  }
 
   public enum Fate {
     DELIVERED,
@@ -47,13 +63,24 @@ public record TracedMessage(
       Packet packet, boolean isCopy, Fate fate, long endNanos, long originNanos) {
     return new TracedMessage(
         packet.id(),
-        packet.src(),
+        packet.sender(),
         packet.dest(),
         packet.sentNanos() - originNanos,
         fate,
         endNanos - originNanos,
         isCopy,
-        new String(packet.json(), StandardCharsets.UTF_8));
+        new String(packet.json(), StandardCharsets.UTF_8),
+        packet.src());
+  }
+
+  /** Returns whether a node sent this message under another name. */
+  public boolean hasAlias() {
+    return !src.equals(namedSrc);
+  }
+
+  /** Returns the link under the name that its decisions have, such as {@code n0>n1}. */
+  public String link() {
+    return namedSrc + ">" + dest;
   }
 
   public boolean hasArrived() {

@@ -236,7 +236,7 @@ public final class NodeOutput {
       network.statistics().countError(ProtocolError.Kind.UNREAD, name, rest);
     }
     recordOrigin(network.nextMessageId(), () -> origin.apply(envelope.dest()));
-    network.sendFromProgram(envelope.src(), envelope.dest(), envelope.json());
+    network.sendFromProgram(name, envelope.src(), envelope.dest(), envelope.json());
   }
 
   private void recordOrigin(long messageId, Supplier<Origin> origin) {

@@ -115,6 +115,9 @@ public final class HistoryWriter {
       if (message.isCopy()) {
         json.put("copy", true);
       }
+      if (message.hasAlias()) {
+        json.put("sender", message.src());
+      }
       // Write the message verbatim. The network has already verified that it is valid JSON.
       json.putRawValue("message", new RawValue(Json.escaped(message.json())));
       writeLine(json, out);

@@ -3,7 +3,6 @@ package glomers.bench.run;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.engine.Decisions;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
@@ -13,10 +12,8 @@ import glomers.bench.node.WorkLimit;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +24,10 @@ import java.util.function.ToLongFunction;
  * Aborts a run whose nodes run away: they forward messages forever, or send ever larger messages.
  * Simulating such a run would take far longer than its virtual time.
  *
- * <p>Work is measured in messages between servers, and a large message counts as several. Each
- * operation adds to the budget. A steady rate of work is free, because heartbeats and periodic
- * gossip do not depend on operations, but an idle cluster cannot save that allowance for later.
+ * <p>Work is measured in messages between servers, whatever name they carry in {@code src}, and a
+ * large message counts as several. Each operation adds to the budget. A steady rate of work is
+ * free, because heartbeats and periodic gossip do not depend on operations, but an idle cluster
+ * cannot save that allowance for later.
  *
  * <p>A loop among a few nodes can be slower than the gossip of a correct cluster. Messages at the
  * end of a long chain of reactions are therefore also charged to a second, smaller account. A chain
@@ -125,7 +123,7 @@ final class WorkBudget implements Network.Observer {
   private final Account resent =
       new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, RESENT_FREE_PER_SECOND);
   private final Resends resends = new Resends();
-  private final Set<Decisions.Subject> links = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<String, Set<String>> receiversBySender = new HashMap<>();
   private final byte[] chainByMessage = new byte[RECENT_MESSAGES];
 
   /** The chain length of the latest message that each server has received. */
@@ -174,10 +172,10 @@ final class WorkBudget implements Network.Observer {
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
     if (Packet.isClient(packet.dest())) {
-      chainedSinceReply.remove(packet.src());
+      chainedSinceReply.remove(packet.sender());
       if (fate == Fate.PENDING
-          && servedByService.contains(packet.src())
-          && chainAt(packet.src()) == LONG_CHAIN) {
+          && servedByService.contains(packet.sender())
+          && chainAt(packet.sender()) == LONG_CHAIN) {
         all.spent = 0;
         chained.spent = 0;
       }
@@ -187,23 +185,25 @@ final class WorkBudget implements Network.Observer {
     int size = packet.json().length;
     if (fate == Fate.DELIVERED) {
       chainByServer.put(packet.dest(), chainByMessage[slot]);
-      if (Services.NAMES.contains(packet.src())) {
+      if (Services.NAMES.contains(packet.sender())) {
         servedByService.add(packet.dest());
       } else {
         servedByService.remove(packet.dest());
         chargeIfResent(packet);
       }
-    } else if (fate == Fate.PENDING && Packet.isClient(packet.src())) {
+    } else if (fate == Fate.PENDING && Packet.isClient(packet.sender())) {
       chainByMessage[slot] = 0;
       earn(size);
     } else if (fate == Fate.PENDING) {
-      if (links.add(packet.link())) {
+      if (receiversBySender
+          .computeIfAbsent(packet.sender(), _ -> new HashSet<>())
+          .add(packet.dest())) {
         all.perRequest++;
         all.freePerSecond += FREE_PER_LINK_SECOND;
         chained.freePerSecond += pacedPerLinkSecond();
       }
-      chainByMessage[slot] = chainAt(packet.src());
-      charge(packet.src(), size, chainByMessage[slot] == LONG_CHAIN);
+      chainByMessage[slot] = chainAt(packet.sender());
+      charge(packet.sender(), size, chainByMessage[slot] == LONG_CHAIN);
     }
   }
 
@@ -268,7 +268,7 @@ final class WorkBudget implements Network.Observer {
   private void chargeIfResent(Packet packet) {
     boolean isCandidate =
         nodes.size() > MAX_NODES_WITH_SHARE
-            && nodes.containsKey(packet.src())
+            && nodes.containsKey(packet.sender())
             && nodes.containsKey(packet.dest())
             && packet.copy() == 0;
     if (isCandidate && resends.isResent(packet) && resent.charge(1, run.elapsedNanos(), requests)) {

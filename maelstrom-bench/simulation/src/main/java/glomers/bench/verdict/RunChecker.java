@@ -336,6 +336,9 @@ public final class RunChecker {
       }
       diagnostics.clear();
       diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
+      // The trace shows such messages under their real sender, unlike the nodes' own logs.
+      ProtocolError.Kind alias = ProtocolError.Kind.ALIAS;
+      run.network().error(alias).ifPresent(error -> diagnostics.add(risk(alias, error)));
     } else if (smallMachine.isPresent()) {
       validities.replaceAll((rules, validity) ->
           validity.isFailure() && SmallMachine.dependOnSpeed(anomalies, rules)
@@ -522,6 +525,15 @@ public final class RunChecker {
           PlainText.format(
               "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s",
               node, error.object());
+      case ALIAS ->
+          PlainText.format(
+              "%s sent a message under the name %s%s. As on Maelstrom, \"src\" decides which latency and partitions apply, and a message under a client's name is not counted in the messages per operation",
+              node,
+              error.object(),
+              error.count() == 1
+                  ? ""
+                  : PlainText.format(
+                      " (%,d messages had another name than their node's)", error.count()));
       case SHARED_FILE ->
           PlainText.format(
               "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name",

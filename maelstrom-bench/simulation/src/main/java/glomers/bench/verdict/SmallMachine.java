@@ -7,8 +7,6 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
-import glomers.bench.network.Packet;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.RunRecord;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -116,13 +114,7 @@ public final class SmallMachine {
   private static Optional<Diagnostic> unfinishedStart(int nodes, RunRecord run, double busyPart) {
     Set<String> running = new HashSet<>();
     run.logs().lines().forEach(line -> running.add(line.node()));
-    for (TracedMessage message : run.messages()) {
-      // If a node forgets to swap src and dest, its reply has the node itself as dest.
-      running.add(
-          Packet.isClient(message.src()) && message.json().contains("_ok\"")
-              ? message.dest()
-              : message.src());
-    }
+    run.messages().forEach(message -> running.add(message.src()));
     if (nodes == 1
         || !run.failure().orElseThrow().ended().isEmpty()
         || running.containsAll(run.options().nodes())) {

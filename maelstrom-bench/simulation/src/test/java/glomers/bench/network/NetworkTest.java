@@ -288,7 +288,7 @@ final class NetworkTest {
             LinkFaults.NONE,
             false,
             Decisions.drawnFrom(new Chance(1)));
-    starting.sendFromProgram(src, dest, Json.bytes(Json.object()));
+    starting.sendFromProgram(src, src, dest, Json.bytes(Json.object()));
     assertThat(
             starting
                 .statistics()

@@ -41,6 +41,48 @@ final class WorkBudgetTest {
     Explanations.assertTraced(shrunk.run());
   }
 
+  /** Forwards each broadcast under its client's name, to all peers or only from the first node. */
+  private static void relay(SmallNode node, boolean isEndless) {
+    Set<JsonNode> values = new LinkedHashSet<>();
+    node.on("read", read -> read.reply("messages", values));
+    node.on(
+        "broadcast",
+        request -> {
+          if (values.add(request.get("message")) || isEndless) {
+            for (String peer : node.others) {
+              node.print(
+                  "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":%s}"
+                      .formatted(request.src, peer, request.body));
+            }
+          }
+          request.reply();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void a_loop_under_the_clients_name_is_a_storm_of_the_nodes(int nodes) {
+    CheckedRun run =
+        CheckedRun.recorded(
+            test("broadcast", nodes, "--rules maelstrom", node -> relay(node, true)));
+
+    assertThat(run.record().isRunaway()).isTrue();
+    assertThat(run.verdict().validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(screen(run))
+        .containsPattern("Message storm of .*: n\\d sent “broadcast \\d+” to n\\d")
+        .containsPattern("n\\d sent a message under the name c\\d");
+  }
+
+  @Test
+  void a_relay_that_ends_passes_with_maelstroms_count_of_messages() {
+    CheckedRun run =
+        CheckedRun.recorded(test("broadcast", 3, "--rules maelstrom", node -> relay(node, false)));
+
+    assertThat(run.verdict().validity()).isEqualTo(Validity.VALID);
+    assertThat(run.verdict().metrics().messagesPerOperation()).hasValue(0);
+    assertThat(screen(run)).containsPattern("n\\d sent a message under the name c\\d");
+  }
+
   @Test
   void a_loop_after_a_long_quiet_time_ends_as_early() {
     Consumer<SmallNode> startsLate =
