@@ -28,7 +28,10 @@ public interface Decisions {
     REACTION("reactionMillis"),
     /** How late a node's timer fires, in nanoseconds. */
     LATENESS("lateMillis"),
-    /** The delay before a node is sent {@code init}, in nanoseconds. */
+    /**
+     * The delay before a node is sent {@code init} (number 0) or {@code topology} (1), in
+     * nanoseconds.
+     */
     START("startMillis"),
     /** How many states a service's reply lags behind. */
     LAG("lagStates"),

@@ -46,7 +46,7 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
       if (traced.isCopy()) {
         copies.put(traced.id(), message);
       } else {
-        bySubject.computeIfAbsent(message.link(), _ -> new ArrayList<>()).add(message);
+        bySubject.computeIfAbsent(traced.link(), _ -> new ArrayList<>()).add(message);
       }
       if (traced.isCopy() || traced.fate().isMissed()) {
         all.add(recorded(message.event()));
@@ -92,7 +92,10 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
           case LAG -> "allowed to see an older state"; // an update sees the latest state anyway
           case REPLICAS -> "served by a randomly chosen replica";
           case LATENESS -> format("a timer of %s fired %s late", subject, time);
-          case START -> format("%s received init %s late", subject, time);
+          case START ->
+              format(
+                  "%s received %s %s late",
+                  name.subject(), name.number() == 0 ? "init" : "topology", time);
           case PAUSE -> format("a client waited %s between its final polls", time);
           case SETUP -> subject + " received only init after its restart";
           case SYNC -> format("a disk sync of %s took %s", subject, time);

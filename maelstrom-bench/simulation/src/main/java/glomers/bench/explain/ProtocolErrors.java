@@ -31,7 +31,8 @@ final class ProtocolErrors {
             misdirectedInit(run)
                 .or(() -> noOutput(run, failure))
                 .or(() ->
-                    longMessage(run, failure).map(one -> longLine(one, Growth.upTo(one, run)))));
+                    longMessage(run, failure).map(one -> longLine(one, Growth.upTo(one, run))))
+                .or(() -> beforeTopology(run, failure)));
   }
 
   private static Explanation about(Message message, String sentence) {
@@ -49,7 +50,7 @@ final class ProtocolErrors {
                 one,
                 format(
                     "A node sent init_ok with \"src\":\"%s\" and \"dest\":\"%s\", so it did not reach the client.",
-                    one.src(), one.dest())));
+                    one.traced().namedSrc(), one.dest())));
   }
 
   /** Reports a setup that timed out before any node had sent a message. */
@@ -63,6 +64,26 @@ final class ProtocolErrors {
     String sentence =
         "No node sent any message, not even init_ok. A message counts as sent only after the program has written a newline and flushed STDOUT.";
     return Optional.of(new Explanation(Topic.PROTOCOL, sentence, List.of())).filter(_ -> isSilent);
+  }
+
+  /**
+   * Finds a peer's message that reached a node before its {@code topology}, if that node then
+   * exited.
+   */
+  private static Optional<Explanation> beforeTopology(RecordQueries run, Failure failure) {
+    List<Message> received = run.receivedBy(failure.ended());
+    boolean isInSetup =
+        run.endNanos() == 0 && run.messages().anyMatch(one -> one.type().equals("topology"));
+    return received.stream()
+        .takeWhile(one -> isInSetup && !one.type().equals("topology"))
+        .filter(Message::isBetweenNodes)
+        .findFirst()
+        .map(one ->
+            about(
+                one,
+                format(
+                    "%s received %s, before it had received topology.",
+                    one.dest(), one.asReceived())));
   }
 
   /** Finds a very long message that a node received after its last reply, before it exited. */

@@ -32,6 +32,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The nodes under test and their setup: {@code init}, followed by the workload's setup requests.
  *
  * <p>Simulated nodes start 2 µs apart, so that they read different times.
+ *
+ * <p>Maelstrom's setup requests reach the nodes of a large cluster at different times, so a peer's
+ * gossip can overtake {@code topology}. A run with a recovery deadline, such as a quick run, has
+ * that order too. Other runs measure latencies, and their nodes receive these requests together.
  */
 final class Cluster {
 
@@ -41,6 +45,20 @@ final class Cluster {
 
   /** Processes never start in the same microsecond, and programs seed their RNGs with that time. */
   private static final long STAGGER_NANOS = 2_000;
+
+  /**
+   * The size of the cluster in 3d and 3e. In the course's smaller ones, Maelstrom sets all nodes up
+   * together.
+   */
+  private static final int MIN_LARGE_CLUSTER = 25;
+
+  /**
+   * On Maelstrom, a node can wait this long between its {@code init} and the first node's setup.
+   */
+  private static final long MAX_SETUP_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Maelstrom takes up to about this long to send a setup request to each of 25 nodes. */
+  private static final long SETUP_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(45);
 
   /** The number of the first setup client, which is higher than any worker's process number. */
   private static final int FIRST_CLIENT = 1_000_000_000;
@@ -107,7 +125,7 @@ final class Cluster {
             nodes.size(),
             () -> {
               run.network.allAreThere();
-              nodes.keySet().forEach(name -> sendAll(name, setupCalls, onSetUp));
+              setUp(onSetUp);
             });
     long staggerNanos =
         run.spec.isSimulated()
@@ -124,6 +142,29 @@ final class Cluster {
     for (String name : nodes.keySet()) {
       long delayNanos = run.decisions.about(name).decide(Kind.START, 0, 0, 0, delay);
       run.loop.after(delayNanos, () -> sendAll(name, List.of(init(name)), onInitialized));
+    }
+  }
+
+  /**
+   * Sends the workload's setup requests. In a large cluster, they may follow a pause, and about
+   * half of them lag.
+   */
+  private void setUp(Runnable onSetUp) {
+    boolean isUneven =
+        nodes.size() >= MIN_LARGE_CLUSTER
+            && !setupCalls.isEmpty()
+            && run.options.load().recoveryDeadlineSeconds().isPresent();
+    Decisions.Draw pause = random -> isUneven ? random.nextLong(MAX_SETUP_PAUSE_NANOS) : 0;
+    Decisions.Draw lag = random -> isUneven ? random.nextLong(2) * SETUP_LAG_NANOS : 0;
+    long pauseNanos = run.decisions.about(Decisions.ALL_NODES).decide(Kind.START, 1, 0, 0, pause);
+    for (String name : nodes.keySet()) {
+      long delayNanos = pauseNanos + run.decisions.about(name).decide(Kind.START, 1, 0, 0, lag);
+      if (delayNanos
+          == 0) { // a timer would change the order of simultaneous events in stored plans
+        sendAll(name, setupCalls, onSetUp);
+      } else {
+        run.loop.after(delayNanos, () -> sendAll(name, setupCalls, onSetUp));
+      }
     }
   }
 
