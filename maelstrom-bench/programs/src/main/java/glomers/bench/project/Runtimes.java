@@ -11,6 +11,7 @@ import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.jvm.FileAccess;
 import glomers.bench.node.jvm.LoadedProgram;
 import glomers.bench.plan.Plan;
 import glomers.bench.runner.Policy;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The runtimes of one program, best first. Every command starts its nodes through this list, and
@@ -52,6 +54,7 @@ public final class Runtimes implements Policy.Fallback {
   private Map<Path, LoadedProgram> loaded = new HashMap<>();
   private final Map<ProgramSource, NodeLauncher> launchers = new IdentityHashMap<>();
   private boolean keepsFiles;
+  private boolean allowsFileWrites;
   private boolean hasFallenBackToProcesses;
 
   /** The launcher of the latest build; null before the first build. */
@@ -127,6 +130,14 @@ public final class Runtimes implements Policy.Fallback {
       skipTo(Target.WEBASSEMBLY);
     }
     targets.subList(1, targets.size()).clear();
+    allowFileWrites();
+  }
+
+  /**
+   * Keeps a Java node that writes files inside the bench, for a run that cannot change its runtime.
+   */
+  public void allowFileWrites() {
+    allowsFileWrites = true;
   }
 
   /** Skips lockstep if the program can be traced, because tracing finds more races. */
@@ -141,13 +152,23 @@ public final class Runtimes implements Policy.Fallback {
     keepsFiles = true;
   }
 
-  /** Shares the classes of a jar with other programs; see {@link NodeLauncher#simulate(Map)}. */
+  /**
+   * Shares the classes of a jar with other programs; see {@link NodeLauncher#simulate(Map,
+   * Supplier)}.
+   */
   public void shareClasses(Map<Path, LoadedProgram> shared) {
     loaded = shared;
   }
 
   public boolean hasFallenBackToProcesses() {
     return hasFallenBackToProcesses;
+  }
+
+  /** Returns whether each node of a started program boots a traced JVM or interpreter. */
+  public boolean startsSlowly(ProgramSource started) {
+    return started instanceof TracedProgram
+        && !(launcher(started).program().simulation() instanceof BuiltProgram.Traced traced
+            && traced.isNative());
   }
 
   public Program source() {
@@ -186,7 +207,8 @@ public final class Runtimes implements Policy.Fallback {
       return build(target).processes();
     }
     try {
-      return build(target).simulate(loaded);
+      NodeLauncher built = build(target);
+      return built.simulate(loaded, fileAccess());
     } catch (Guest.Unsupported refusal) {
       return next(refusal, refusal.reason());
     } catch (LaunchException e) {
@@ -195,6 +217,16 @@ public final class Runtimes implements Policy.Fallback {
       }
       return next(e, e.getMessage());
     }
+  }
+
+  /** Lets a Java node inside the bench write files only if no other runtime can do better. */
+  private Supplier<FileAccess> fileAccess() {
+    if (allowsFileWrites || !canMoveToOwnJvm()) {
+      return () -> FileAccess.UNRESTRICTED;
+    }
+    FileAccess withoutTracing =
+        allowsProcesses() ? FileAccess.READ_OR_WRITE : FileAccess.UNRESTRICTED;
+    return () -> Tracing.isAvailable() ? FileAccess.READ_ONLY : withoutTracing;
   }
 
   @Override

@@ -10,11 +10,13 @@ import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.jvm.FileAccess;
 import glomers.core.node.Promises;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.logging.Handler;
 import java.util.logging.Logger;
@@ -82,6 +84,34 @@ final class JavaMainTest {
     assertThat(TestResult.of(load(main), OPTIONS).text())
         .startsWith("INVALID")
         .contains("hello", "Print to System.err");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new FileOutputStream(file.toFile()).close();",
+        "new PrintWriter(file.toString()).close();",
+        "new FileHandler(file.toString());",
+        "new RandomAccessFile(file.toFile(), \"rw\").close();",
+        "FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();",
+        "Files.copy(InputStream.nullInputStream(), file);",
+        "Stream.of(file.toFile()).forEach(File::mkdirs);",
+        "new tools.jackson.databind.json.JsonMapper().writeValue(file, 1);"
+      })
+  void a_write_is_refused_before_it_happens_if_another_runtime_can_take_over(String write)
+      throws IOException {
+    Path file = directory.resolve("written");
+    BuiltProgram built =
+        NamedFile.describe(
+            write("Path file = Path.of(\"" + file + "\");" + write + "run();"),
+            Builder.inUserCache(_ -> {}),
+            Target.SIMULATION);
+    var launcher = new NodeLauncher(built, List.of(), NodeOptions.DEFAULTS);
+
+    assertThatThrownBy(() -> launcher.simulate(new HashMap<>(), () -> FileAccess.READ_ONLY))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContaining("its own files");
+    assertThat(file).doesNotExist();
   }
 
   @Test

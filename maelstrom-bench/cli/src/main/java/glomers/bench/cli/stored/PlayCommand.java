@@ -133,7 +133,7 @@ public final class PlayCommand extends Subcommand {
         List.copyOf(arguments),
         commandLine -> {
           Runtimes runtimes = Programs.simulators(file, commandLine, node.options());
-          own.ifPresent(runtimes::restrictTo);
+          own.ifPresentOrElse(runtimes::restrictTo, runtimes::allowFileWrites);
           ProgramSource program = runtimes.start();
           tested.set(TestedProgram.of(runtimes, program));
           return program;

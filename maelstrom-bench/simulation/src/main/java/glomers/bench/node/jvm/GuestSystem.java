@@ -196,11 +196,12 @@ public final class GuestSystem {
     return Watchdog.stop(new Breakdown(action + " in " + caller() + " and was stopped", advice));
   }
 
-  private static StackTraceElement caller() {
+  static StackTraceElement caller() {
     return StackWalker.getInstance()
         .walk(frames ->
             frames
                 .filter(frame -> !frame.getClassName().equals(GuestSystem.class.getName()))
+                .filter(frame -> !frame.getClassName().equals(GuestFiles.class.getName()))
                 .filter(frame -> !frame.getClassName().startsWith("java."))
                 .findFirst())
         .orElseThrow()

@@ -139,6 +139,7 @@ final class InterceptedCalls {
   private record Member(ClassDesc owner, String name, MethodTypeDesc type) {}
 
   private final ClassLoader loader;
+  private final FileCalls files;
   private final Map<Member, Optional<Rule>> ruleByMember = new ConcurrentHashMap<>();
 
   /**
@@ -146,17 +147,20 @@ final class InterceptedCalls {
    *
    * @param loader finds the program's classes, which may inherit an intercepted method
    */
-  InterceptedCalls(ClassLoader loader) {
+  InterceptedCalls(ClassLoader loader, FileCalls files) {
+    this.files = files;
     this.loader = loader;
   }
 
   boolean intercepts(DirectMethodHandleDesc method) {
     MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
-    return ruleFor(new Member(method.owner(), method.methodName(), type)).isPresent();
+    return ruleFor(new Member(method.owner(), method.methodName(), type)).isPresent()
+        || FileCalls.usesFile(method.owner(), method.methodName(), type);
   }
 
   /** Emits a call, or its replacement if it is intercepted. */
   void emit(CodeBuilder code, InvokeInstruction call) {
+    files.guard(code, call);
     ruleFor(new Member(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()))
         .ifPresentOrElse(rule -> rule.rewrite.accept(code, call), () -> code.with(call));
   }

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -71,10 +72,14 @@ public final class LoadedProgram implements ProgramSource {
   }
 
   private static LoadedProgram load(
-      ClassLoader all, String mainClass, String method, List<String> arguments)
+      ClassLoader all,
+      String mainClass,
+      String method,
+      List<String> arguments,
+      Supplier<FileAccess> access)
       throws ReflectiveOperationException {
     GuestConsole.install();
-    var own = new OwnClasses(all);
+    var own = new OwnClasses(all, access);
     Classes classes = Classes.load(own, mainClass, method);
     Classes others = classes.again();
     try (var inspection = JavaEnvironment.forInspection()) {
@@ -148,6 +153,13 @@ public final class LoadedProgram implements ProgramSource {
    */
   public static LoadedProgram load(List<Path> classPath, String mainClass, List<String> arguments)
       throws IOException, ReflectiveOperationException {
+    return load(classPath, mainClass, arguments, () -> FileAccess.UNRESTRICTED);
+  }
+
+  /** Loads a program from jars or folders, and restricts its use of files. */
+  public static LoadedProgram load(
+      List<Path> classPath, String mainClass, List<String> arguments, Supplier<FileAccess> access)
+      throws IOException, ReflectiveOperationException {
     List<URL> urls = new ArrayList<>();
     for (Path entry : classPath) {
       urls.add(entry.toUri().toURL());
@@ -155,7 +167,7 @@ public final class LoadedProgram implements ProgramSource {
     // The loader stays open, because a program may load resources at any time.
     ClassLoader all =
         new URLClassLoader(urls.toArray(URL[]::new), NodeProgram.class.getClassLoader());
-    return load(all, mainClass, MAIN, arguments);
+    return load(all, mainClass, MAIN, arguments, access);
   }
 
   /**
@@ -173,7 +185,13 @@ public final class LoadedProgram implements ProgramSource {
         && reference.getImplMethodSignature().equals("([Ljava/lang/String;)V")) {
       String mainClass = reference.getImplClass().replace('/', '.');
       String method = reference.getImplMethodName();
-      return Optional.of(load(main.getClass().getClassLoader(), mainClass, method, arguments));
+      return Optional.of(
+          load(
+              main.getClass().getClassLoader(),
+              mainClass,
+              method,
+              arguments,
+              () -> FileAccess.UNRESTRICTED));
     }
     return Optional.empty();
   }

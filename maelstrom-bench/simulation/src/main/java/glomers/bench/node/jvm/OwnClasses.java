@@ -25,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
@@ -66,11 +67,11 @@ final class OwnClasses {
    *
    * @param all finds both the program's classes and the bench's
    */
-  OwnClasses(ClassLoader all) {
+  OwnClasses(ClassLoader all, Supplier<FileAccess> access) {
     this.all = all;
     this.sharedPlaces =
         SHARED.stream().map(type -> place(type.getName())).collect(Collectors.toSet());
-    this.calls = new InterceptedCalls(all);
+    this.calls = new InterceptedCalls(all, new FileCalls(access));
     this.types = ClassHierarchyResolver.ofResourceParsing(all);
   }
 
