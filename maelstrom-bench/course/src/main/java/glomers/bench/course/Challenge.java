@@ -46,7 +46,7 @@ import java.util.Set;
  *
  * @param id the challenge's number, such as {@code 3c}
  * @param scenarios the course's tests by name. The last is the hardest
- * @param runs how often the command line runs each scenario
+ * @param runs how often the command line runs each scenario at least
  * @param editorRuns how often the editor runs the hardest scenario
  * @param ours our solution's messages per operation and, if they have limits, its median and
  *     maximum stable latency

@@ -61,6 +61,14 @@ public final class Runner {
      * its run, or gives the run another summary.
      */
     default void overruled(RunAttempt attempt, Ruling ruling) {}
+
+    /**
+     * Returns the series with which to go on after {@link #finished}. Only the last of them may
+     * grow.
+     */
+    default List<Series> revise(List<Series> series) {
+      return series;
+    }
   }
 
   private final Policy policy;
@@ -176,6 +184,7 @@ public final class Runner {
       firstStricterFailure = Optional.of(run);
     }
     listener.finished(run);
+    all = listener.revise(all);
     isStopped = policy.stop().test(run, tally);
   }
 

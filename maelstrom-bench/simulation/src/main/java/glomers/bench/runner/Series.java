@@ -14,6 +14,10 @@ import java.util.function.IntFunction;
 public record Series(
     String name, int size, IntFunction<RunSpec> specs, Limits limits, boolean isExploratory) {
 
+  public Series withSize(int other) {
+    return new Series(name, other, specs, limits, isExploratory);
+  }
+
   /** Returns a series of one run. */
   public static Series of(RunSpec spec) {
     return new Series(spec.options().workload(), 1, _ -> spec, Limits.NONE, false);

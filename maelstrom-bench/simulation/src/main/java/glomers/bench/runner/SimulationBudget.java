@@ -45,7 +45,7 @@ public final class SimulationBudget implements RunObserver {
   /** A shorter run still gets the budget of the course's usual scenario. */
   private static final int MIN_SECONDS = 30;
 
-  private static final int BYTES_PER_UNIT = 512;
+  static final int BYTES_PER_UNIT = 512;
 
   /** A run that cannot meet its limit may use this part of the budget to complete its metrics. */
   private static final double PART_OVER_LIMIT = 1.0 / 3;

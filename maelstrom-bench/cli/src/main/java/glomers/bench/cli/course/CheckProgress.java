@@ -11,16 +11,22 @@ import glomers.bench.runner.Ruling;
 import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.ScheduledRun;
+import glomers.bench.runner.SeedBudget;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Listens to the runs of a check: prints their progress, and keeps what its outcome needs. */
+/**
+ * Listens to the runs of a check: prints their progress, gives a cheap scenario more seeds, and
+ * keeps what its outcome needs.
+ */
 final class CheckProgress implements Runner.Listener, AutoCloseable {
 
   /** A node has stopped answering if this many of its last operations timed out. */
@@ -30,11 +36,13 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   private final Terminal terminal;
   private final boolean printsStages;
 
+  private final SeedBudget seedBudget = new SeedBudget();
   private RunAttempt last;
   private RunMetrics metrics = RunMetrics.NONE;
 
-  private List<Series> stages;
+  private volatile List<Series> stages;
   private StageProgress progress;
+  private int stageIndex;
   private int validInStage;
   private boolean hasEndedUnavailable;
 
@@ -47,6 +55,7 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   /** Shows the progress of the given stages until this object is closed. */
   CheckProgress follow(List<Series> all) {
     stages = all;
+    stageIndex = 0;
     begin(all.getFirst());
     return this;
   }
@@ -67,8 +76,26 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
 
   @Override
   public RunObserver observe(ScheduledRun scheduled) {
-    return new LogPrinter(
-        terminal, solution.flags(), "seed " + scheduled.spec().options().seed() + ": ");
+    RunObserver printer =
+        new LogPrinter(
+            terminal, solution.flags(), "seed " + scheduled.spec().options().seed() + ": ");
+    return isFirstOfLastStage(scheduled) ? printer.and(seedBudget) : printer;
+  }
+
+  private boolean isFirstOfLastStage(ScheduledRun scheduled) {
+    return scheduled.index() == 0 && scheduled.series() == stages.getLast();
+  }
+
+  @Override
+  public List<Series> revise(List<Series> series) {
+    return stages;
+  }
+
+  private void addSeeds() {
+    List<Series> revised = new ArrayList<>(stages);
+    Series scenario = revised.removeLast();
+    revised.add(scenario.withSize(Math.max(scenario.size(), seedBudget.seeds())));
+    stages = revised;
   }
 
   @Override
@@ -83,13 +110,18 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   public void finished(RunAttempt run) {
     last = run;
     hasEndedUnavailable |= run.run().filter(CheckProgress::endsUnavailable).isPresent();
-    Series stage = run.scheduled().series();
+    if (isFirstOfLastStage(run.scheduled())
+        && !run.preventsPass()
+        && solution.allowsMoreSeeds(run.scheduled().spec())) {
+      addSeeds();
+    }
+    Series stage = stages.get(stageIndex);
     if (!stage.isExploratory()
         && (run.scheduled().index() == 0
             || run.preventsPass() && !stage.limits().equals(Limits.NONE))) {
       metrics = run.summary().metrics();
     }
-    if (run.summary().isValid()) {
+    if (run.validityUnderLimits() == Validity.VALID) {
       validInStage++;
     }
     int done = run.scheduled().index() + 1;
@@ -98,7 +130,7 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
       progress.close();
       printStage(stage, done);
       if (!run.preventsPass() && stage != stages.getLast()) {
-        begin(stages.get(stages.indexOf(stage) + 1));
+        begin(stages.get(++stageIndex));
       }
     }
   }

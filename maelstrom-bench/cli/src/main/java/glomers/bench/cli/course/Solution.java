@@ -14,6 +14,7 @@ import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
@@ -152,6 +153,22 @@ record Solution(
     }
 
     return stages;
+  }
+
+  /**
+   * Returns whether a run's scenario gets more seeds if it is cheap. A single node has few orders
+   * of events, and limits apply to the first seed. The user's own choice of the runs or the load is
+   * kept.
+   */
+  boolean allowsMoreSeeds(RunSpec run) {
+    return run.isSimulated()
+        && run.plan().isEmpty()
+        && run.options().nodes().size() > 1
+        && challenge.limits().equals(Limits.NONE)
+        && flags.runs == null
+        && !given.has(Setting.TIME_LIMIT)
+        && !given.has(Setting.RATE)
+        && !runtimes.startsSlowly(run.program());
   }
 
   TestedProgram tested() {
