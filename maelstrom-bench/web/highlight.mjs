@@ -12,7 +12,7 @@ Prism.languages.mjs = Prism.languages.javascript;
 // Commands that start with "$ ", and the bench's output.
 Prism.languages.console = {
   "command-line": { pattern: /^\$ (?:.*\\\n)*.*/m, inside: { "shell-symbol": /^\$/, ...Prism.languages.bash } },
-  "verdict-invalid": /^(?:VALID by .*?, INVALID by ours|INVALID)(?= {2})/m,
+  "verdict-invalid": /^INVALID(?: by .*?)?(?= {2})/m,
   "verdict-valid": /^VALID(?= {2})/m,
 };
 

@@ -24,8 +24,7 @@ final class WordWrap {
 
   /** Matches a verdict, which may be colored, and the gap that separates it from its text. */
   private static final Pattern VERDICT =
-      Pattern.compile(
-          " *(\u001b\\[[\\d;]*m)?(VALID|INVALID|UNKNOWN|ABORTED|OVER LIMIT)\\b.*?  (?=\\S)");
+      Pattern.compile(" *(\u001b\\[[\\d;]*m)?(VALID|INVALID|UNKNOWN|ABORTED)\\b.*?  (?=\\S)");
 
   /** Matches what precedes a line's text. */
   private static final Pattern MARGIN =

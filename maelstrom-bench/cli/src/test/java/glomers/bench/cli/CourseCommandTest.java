@@ -129,6 +129,16 @@ final class CourseCommandTest {
             ignoredEvery));
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 10", "--runs 3, 3", "--time-limit 2, 2"})
+  void a_cheap_scenario_gets_more_seeds_unless_the_user_chooses_its_size(String options, int seeds)
+      throws IOException {
+    solve("4", "Counter.java");
+
+    assertThat(run(("4 --no-quick " + options).strip()).out())
+        .contains("scenario 4    %d of %d valid".formatted(seeds, seeds), "\nVALID  4 passes");
+  }
+
   @Test
   void a_node_that_needs_two_seconds_to_start_passes_and_its_refusals_are_named()
       throws IOException {
@@ -266,7 +276,7 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .containsSubsequence(
             "quick runs    5 of 5 valid",
-            "\nINVALID  3d is correct, but exceeds the course's limits",
+            "\nINVALID  3d passes the checkers, but exceeds the course's limits",
             "per operation (limit 30; ours ",
             "(OVER the limit of 400; ours ");
   }
@@ -317,7 +327,7 @@ final class CourseCommandTest {
         .containsPattern("\\| 1  ./Echo.java +\\| VALID ")
         .containsPattern("\\| 3a ./Node.java +\\| VALID ")
         .containsPattern("\\| 3b ./Node.java +\\| INVALID ")
-        .containsPattern("\\| 3d ./Node.java +\\| OVER LIMIT ")
+        .containsPattern("\\| 3d ./Node.java +\\| INVALID ")
         .containsPattern("\\| 4  ./Counter.java +\\| CANNOT RUN ")
         .contains("Found no solution of 2, 5a, 5b, 5c, 6a, 6b, 6c.");
     assertThat(bench.status()).isEqualTo(1);

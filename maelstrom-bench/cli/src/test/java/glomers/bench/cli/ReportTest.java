@@ -104,13 +104,14 @@ final class ReportTest {
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
         .containsOnlyOnce("VALID")
-        .contains("is correct, but exceeds its limits")
+        .contains("passes the checkers, but exceeds its limits")
         .containsOnlyOnce("messages per operation below 1,000: kept")
         .containsOnlyOnce("stable latency, maximum below 0.5 ms: MISSED");
 
     BenchCli limits = BenchCli.run("limits " + latest() + " --max-millis 0.5");
     assertThat(limits.status()).isEqualTo(1);
-    assertThat(limits.out()).endsWith("MISSED\nThe run is correct, but exceeds its limits.\n");
+    assertThat(limits.out())
+        .endsWith("MISSED\nINVALID  The run passes the checkers, but exceeds its limits.\n");
   }
 
   @Test
@@ -200,7 +201,7 @@ final class ReportTest {
             "Messages per operation below 1,000 true",
             "Stable latency, maximum below 0.001 ms false");
     assertThat(Files.readString(run.resolve("index.html")))
-        .contains("Valid, but over limit: stable latency, maximum is ");
+        .contains("Invalid, because it exceeds its limits: stable latency, maximum is ");
   }
 
   @Test

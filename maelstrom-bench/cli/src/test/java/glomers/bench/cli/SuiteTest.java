@@ -94,10 +94,9 @@ final class SuiteTest {
 
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
-        .containsPattern(
-            "OVER LIMIT  slow, seed 1: stable latency, maximum \\d+ ms, NOT below 1 ms\n")
+        .containsPattern("INVALID  slow, seed 1: stable latency, maximum \\d+ ms, NOT below 1 ms\n")
         .containsPattern("--seed 1 --max-millis 1 -- --round-millis 900\n")
-        .contains("1 of 1 valid, 1 OVER LIMIT")
+        .contains("0 of 1 valid, 1 OVER LIMIT")
         .containsPattern("\\d+ OVER 1 \\|");
   }
 

@@ -3,6 +3,7 @@ package glomers.bench.page;
 import static glomers.bench.text.PlainText.constant;
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.json.Json;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunSetup;
@@ -11,6 +12,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.OutcomeCounts;
+import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -99,16 +102,14 @@ public record Overview(
     JsonNode verdicts = run.results().path("verdicts");
     Validity ours = constant(Validity.class, verdicts.path("all").asString());
     Validity maelstroms = constant(Validity.class, verdicts.path("maelstrom").asString());
-    if (ours == Validity.VALID) {
-      return valid(outcomes, metrics);
+    Validity verdict = StoredRun.validity(run.results());
+    boolean isOverLimit =
+        verdict == Validity.VALID && !metrics.stream().allMatch(Metric.Row::isKept);
+    if (ours == Validity.VALID || isOverLimit) {
+      return withoutAnomalies(outcomes, metrics);
     }
-    String words =
-        ours == maelstroms
-            ? word(ours)
-            : word(maelstroms)
-                + " by Maelstrom's rules, "
-                + word(ours).toLowerCase(Locale.ROOT)
-                + " by ours";
+    RuleSet deciding = verdict == ours ? RuleSet.ALL : RuleSet.MAELSTROM;
+    String words = inSentenceCase(RunVerdict.words(deciding, ours, maelstroms));
     JsonNode counts = run.results().path("anomaly-counts");
     if (counts.isEmpty() || run.failure().isPresent()) {
       return words
@@ -143,12 +144,13 @@ public record Overview(
                 .filter(description -> !description.isEmpty() && !run.isMaelstroms()));
   }
 
-  private static String word(Validity validity) {
-    String word = validity.word();
-    return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+  private static String inSentenceCase(String words) {
+    return Pattern.compile("(?!^)\\p{Lu}{2,}")
+        .matcher(words)
+        .replaceAll(word -> word.group().toLowerCase(Locale.ROOT));
   }
 
-  private static String valid(OutcomeCounts outcomes, List<Metric.Row> metrics) {
+  private static String withoutAnomalies(OutcomeCounts outcomes, List<Metric.Row> metrics) {
     String missed =
         metrics.stream()
             .filter(figure -> !figure.isKept())
@@ -158,7 +160,7 @@ public record Overview(
                     figure.name().toLowerCase(Locale.ROOT), figure.value(), figure.limit()))
             .collect(Collectors.joining("; "));
     if (!missed.isEmpty()) {
-      return "Valid, but over limit: " + missed + ".";
+      return "Invalid, because it exceeds its limits: " + missed + ".";
     }
     boolean hasLimits = metrics.stream().anyMatch(figure -> !figure.limit().isEmpty());
     String verdict = hasLimits ? "Valid and within all limits" : "Valid";

@@ -5,6 +5,8 @@ import static java.util.Comparator.comparing;
 
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Ruling;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunSetup;
 import glomers.bench.store.StoredRun;
@@ -59,7 +61,6 @@ final class RunList {
       int nodeCount,
       RunMetrics metrics,
       RunSetup setup,
-      boolean isOverLimit,
       boolean hasClientCrashes) {
 
     static Run of(Path folder) {
@@ -70,8 +71,10 @@ final class RunList {
         ObjectNode results = StoredRun.results(folder);
         JsonNode nodes = results.at("/options/nodes"); // Maelstrom's results have no options
         int nodeCount = nodes.isArray() ? nodes.size() : logs;
-        var validity = Optional.of(StoredRun.validity(results));
         RunMetrics metrics = StoredRun.metrics(results);
+        var validity =
+            Optional.of(
+                Ruling.validityUnderLimits(StoredRun.validity(results), metrics, limits(folder)));
         return new Run(
             folder,
             started,
@@ -79,26 +82,18 @@ final class RunList {
             nodeCount,
             metrics,
             RunSetup.of(folder, results),
-            isOverLimit(folder, metrics),
             OutcomeCounts.of(Json.convert(results, Map.class)).clientCrashes() > 0);
       } catch (IOException e) {
         return new Run(
-            folder,
-            started,
-            Optional.empty(),
-            logs,
-            RunMetrics.NONE,
-            RunSetup.UNKNOWN,
-            false,
-            false);
+            folder, started, Optional.empty(), logs, RunMetrics.NONE, RunSetup.UNKNOWN, false);
       }
     }
 
-    private static boolean isOverLimit(Path folder, RunMetrics metrics) {
+    private static Limits limits(Path folder) {
       try {
-        return metrics.isValid() && !new RunFolder(folder).limits().areKept(metrics);
+        return new RunFolder(folder).limits();
       } catch (IOException | RuntimeException e) {
-        return false; // corrupt limits must not hide the run
+        return Limits.NONE; // corrupt limits must not hide the run
       }
     }
 
@@ -213,10 +208,7 @@ final class RunList {
   }
 
   private static String row(Run run) {
-    String verdict =
-        run.isOverLimit
-            ? "valid, but over limit"
-            : run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
+    String verdict = run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
     String name = run.folder.getFileName().toString();
     return PlainText.format(
         """
@@ -230,7 +222,7 @@ final class RunList {
         Html.escape(name),
         TIME.format(run.started.atZone(ZoneId.systemDefault())),
         run.setup.harness(),
-        run.isOverLimit ? "beyond" : verdict.replace(' ', '-'),
+        verdict.replace(' ', '-'),
         verdict,
         run.nodeCount,
         Html.keepOptionsWhole(Html.escape(run.faults())),

@@ -2,12 +2,12 @@
 
 /* What surrounds the drawings: the verdict, the figures beside their limits, how to have the run again, the nodes. */
 
-const VERDICT_MARKS = { valid: "✓", invalid: "✗", unknown: "?", crashed: "✗", beyond: "!" };
+const VERDICT_MARKS = { valid: "✓", invalid: "✗", unknown: "?", crashed: "✗" };
 
 function showSummary(run) {
   const { results, figures } = run;
   const isBeyondLimit = results.verdict === "valid" && figures.some(({ isKept }) => !isKept);
-  const mood = isBeyondLimit ? "beyond" : results.verdict;
+  const mood = isBeyondLimit ? "invalid" : results.verdict;
   byId("verdict").className = mood;
   byId("badge").textContent = VERDICT_MARKS[mood];
   const verdict = byId("sentence").textContent;

@@ -105,6 +105,14 @@ final class StoreServerTest {
   }
 
   @Test
+  void a_run_that_exceeds_a_limit_is_listed_as_invalid() throws Exception {
+    run("broadcast/20261121T010000.000", "results.json", VALID);
+    run("broadcast/20261121T010000.000", "limits.json", "{\"max-millis\":300}");
+
+    assertThat(get("/").body()).contains("<td class=\"verdict invalid\">invalid</td>");
+  }
+
+  @Test
   void the_index_lists_each_bench_run_and_maelstrom_run_once() throws Exception {
     makeThreeRuns();
     HttpResponse<String> page = get("/");

@@ -83,12 +83,18 @@ public record RunVerdict(
             || anomalies.stream().anyMatch(one -> one.rule() == Rule.BREAKS_MAELSTROM));
   }
 
-  /** Formats the verdict, under both rule sets if they disagree. */
+  /** Formats the verdict. If the other rule set disagrees, its verdict follows. */
   public String words() {
-    Validity ours = validity(RuleSet.ALL);
-    Validity maelstroms = validity(RuleSet.MAELSTROM);
-    return ours == maelstroms
-        ? ours.word()
+    return words(rules, validity(RuleSet.ALL), validity(RuleSet.MAELSTROM));
+  }
+
+  /** Formats the verdicts of both rule sets, beginning with the set that decides. */
+  public static String words(RuleSet deciding, Validity ours, Validity maelstroms) {
+    if (ours == maelstroms) {
+      return ours.word();
+    }
+    return deciding == RuleSet.ALL
+        ? ours.word() + " by our rules, " + maelstroms.word() + " by Maelstrom's"
         : maelstroms.word() + " by Maelstrom's rules, " + ours.word() + " by ours";
   }
 

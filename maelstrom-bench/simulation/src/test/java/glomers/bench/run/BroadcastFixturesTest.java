@@ -107,7 +107,7 @@ final class BroadcastFixturesTest {
     assertThat(run.types()).containsExactly("incomplete-node");
     assertThat(run.verdict().validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
     assertThat(run.verdict().validity(RuleSet.MAELSTROM)).isEqualTo(Validity.VALID);
-    assertThat(run.verdict().words()).isEqualTo("VALID by Maelstrom's rules, INVALID by ours");
+    assertThat(run.verdict().words()).isEqualTo("INVALID by our rules, VALID by Maelstrom's");
     assertThat(run.reasons().getFirst())
         .startsWith("incomplete-node (stricter than Maelstrom): n0 still lacks");
 

@@ -51,13 +51,7 @@ public final class SuiteTable {
     public static Row ofRun(
         String name, Validity validity, RunMetrics metrics, Limits limits, double seconds) {
       Validity verdict = Ruling.validityUnderLimits(validity, metrics, limits);
-      return new Row(
-          name,
-          verdict == validity ? verdict.word() : "OVER LIMIT",
-          verdict,
-          metrics,
-          limits,
-          seconds);
+      return new Row(name, verdict.word(), verdict, metrics, limits, seconds);
     }
 
     /**
@@ -74,7 +68,11 @@ public final class SuiteTable {
               .count();
       return new Row(
           name,
-          valid + " of " + seeds.size() + " valid" + (over == 0 ? "" : ", " + over + " OVER LIMIT"),
+          (valid - over)
+              + " of "
+              + seeds.size()
+              + " valid"
+              + (over == 0 ? "" : ", " + over + " OVER LIMIT"),
           validity,
           new RunMetrics(
               valid == seeds.size(),

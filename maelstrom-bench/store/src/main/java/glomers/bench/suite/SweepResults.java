@@ -200,7 +200,7 @@ public final class SweepResults {
 
     return PlainText.format(
         "%s  %s, %s%d: %s",
-        validity.paint(isOverLimit ? "OVER LIMIT" : validity.word(), color),
+        validity.word(color),
         line.test().name(),
         count == 1 ? "seed " : PlainText.format("%,d seeds, first seed ", count),
         first.seed(),

@@ -40,12 +40,12 @@ final class SuiteTableTest {
     assertThat(SuiteTable.lines(rows, false))
         .containsExactlyElementsOf(
 """
-| scenario | verdict    |   messages/op | bytes/op |          stable latency, ms |    latency, ms | availability |   time |
-|----------|------------|--------------:|---------:|----------------------------:|---------------:|-------------:|-------:|
-| mnb      | VALID      |          1.50 |    1,500 |                204, max 376 | 1.3, max 101.4 |      99.95 % | 12.3 s |
-| eb-one   | VALID      |     1.50 < 30 |    1,500 |    204 < 400, max 376 < 600 | 1.3, max 101.4 |      99.95 % | 34.0 s |
-| eb-two   | OVER LIMIT | 30.00 OVER 30 |   30,000 | 204 < 400, max 612 OVER 600 | 1.3, max 101.4 |      99.95 % | 34.0 s |
-| goc      | ABORTED    |             - |        - |                           - |              - |            - |  0.4 s |
+| scenario | verdict |   messages/op | bytes/op |          stable latency, ms |    latency, ms | availability |   time |
+|----------|---------|--------------:|---------:|----------------------------:|---------------:|-------------:|-------:|
+| mnb      | VALID   |          1.50 |    1,500 |                204, max 376 | 1.3, max 101.4 |      99.95 % | 12.3 s |
+| eb-one   | VALID   |     1.50 < 30 |    1,500 |    204 < 400, max 376 < 600 | 1.3, max 101.4 |      99.95 % | 34.0 s |
+| eb-two   | INVALID | 30.00 OVER 30 |   30,000 | 204 < 400, max 612 OVER 600 | 1.3, max 101.4 |      99.95 % | 34.0 s |
+| goc      | ABORTED |             - |        - |                           - |              - |            - |  0.4 s |
 """
                 .lines()
                 .toList());
@@ -91,7 +91,7 @@ final class SuiteTableTest {
     SuiteTable.Row over =
         SuiteTable.Row.ofSeeds(
             "x", Validity.INVALID, List.of(metrics(true, 1, 300), metrics(true, 1, 601)), OF_3D, 1);
-    assertThat(over.verdict()).isEqualTo("2 of 2 valid, 1 OVER LIMIT");
+    assertThat(over.verdict()).isEqualTo("1 of 2 valid, 1 OVER LIMIT");
     assertThat(over.validity()).isEqualTo(Validity.INVALID);
 
     SuiteTable.Row invalid =

@@ -216,7 +216,7 @@ class Attempt {
       return;
     }
     if (verdict === "VALID") {
-      this.fail("Correct, but over the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds));
+      this.fail("Passes the checkers, but exceeds the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds));
       return;
     }
     const bug = this.#advise(outcome);

@@ -63,7 +63,7 @@ final class TutorialTest {
         tutorial.next();
       }
     } else {
-      assertThat(tutorial.check()).containsPattern("^(Goal not reached|Correct, but over)");
+      assertThat(tutorial.check()).containsPattern("^(Goal not reached|Passes the checkers, but)");
       assertThat(site.text("#feedback .hint")).as("the hint for the starting code").isNotEmpty();
       assertThatTheTradeOffShowsBothCosts(id);
       tutorial.page().click("#solve");

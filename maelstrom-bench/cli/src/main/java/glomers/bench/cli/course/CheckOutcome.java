@@ -69,7 +69,7 @@ record CheckOutcome(
       return id + " exceeds the course's limit on messages";
     }
     if (isOverLimit()) {
-      return id + " is correct, but exceeds the course's limits";
+      return id + " passes the checkers, but exceeds the course's limits";
     }
     String where =
         lastSpec().plan().isPresent()

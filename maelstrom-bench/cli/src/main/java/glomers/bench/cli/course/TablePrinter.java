@@ -37,7 +37,7 @@ final class TablePrinter {
   String print(CheckOutcome outcome, String traceCommand) {
     Solution solution = outcome.solution();
     CombinedResult result = outcome.result();
-    String verdict = outcome.isOverLimit() ? "OVER LIMIT" : result.validity().word();
+    String verdict = result.validity().word();
     terminal.println("  " + verdict + "  " + outcome.headline());
     outcome.weakEvidence().filter(printedOnce::add).ifPresent(terminal::println);
     if (result.failures().isEmpty()) {

@@ -45,7 +45,7 @@ public record PassOutput(Terminal terminal, Limits limits) {
           validity.word(terminal.hasColor())
               + "  "
               + report.title()
-              + " is correct, but exceeds its limits");
+              + " passes the checkers, but exceeds its limits");
     }
 
     StoredRun stored = report.preview(new RunFolder(folder));

@@ -54,7 +54,7 @@ public final class LimitsCommand extends Subcommand {
       if (!metrics.isValid()) {
         print("The run is not valid.");
       } else if (!limits.areKept(metrics)) {
-        print("The run is correct, but exceeds its limits.");
+        print("INVALID  The run passes the checkers, but exceeds its limits.");
       }
       review(folder, limits).ifPresent(this::print);
       return Ruling.validityUnderLimits(
