@@ -137,7 +137,7 @@ final class Script {
    * Describes how to start a script.
    *
    * @param file the script's real path
-   * @throws ProjectException if its interpreter is not installed
+   * @throws ProjectException if its interpreter or its TypeScript compiler is not installed
    */
   static Launch launch(Path file, Builder builder) {
     return new Script(file, builder).launch();
@@ -170,6 +170,9 @@ final class Script {
                 .collect(Collectors.joining("\n")));
         builder.resource("tsconfig.js"); // types.js loads it
         command.addAll(List.of("--require", builder.resource("types.js").toString()));
+        List<String> loaderOnly =
+            Stream.concat(command.stream(), Stream.of("--eval", "0")).toList();
+        builder.run(file.getParent(), loaderOnly, environment, "https://nodejs.org");
       }
     }
     Optional<Path> packageRoot = Optional.empty();

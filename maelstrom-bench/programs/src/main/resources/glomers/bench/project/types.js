@@ -24,7 +24,6 @@ function projectCompiler() {
 }
 
 function compile(file) {
-  if (!transpile) throw new Error('TypeScript needs Node.js 22.18 or newer, or in the project: npm install tsx');
   if (!compiled.has(file)) {
     compiled.set(file, transpile(fs.readFileSync(file, 'utf8'), { compilerOptions }).outputText);
   }
@@ -52,7 +51,21 @@ function needsEsModule(file) {
   }
 }
 
+function refuse(reason) {
+  console.error(reason);
+  process.exit(1);
+}
+
+function refuseEsModule(file) {
+  if (needsEsModule(file)) refuse('TypeScript with top-level await or import.meta needs Node.js 22.18 or newer.');
+}
+
+/** The build loads this file without a program, so these refusals come before any node starts. */
 function register() {
+  if (!transpile) {
+    refuse('TypeScript needs Node.js 22.18 or newer, or a compiler. In the project, run: npm install, or else: npm install tsx');
+  }
+  refuseEsModule(files[0]);
   const resolve = Module._resolveFilename;
   Module._resolveFilename = (name, ...more) => {
     try {
@@ -64,10 +77,7 @@ function register() {
   };
   for (const extension of ['.ts', '.mts', '.cts']) {
     Module._extensions[extension] = (module, file) => {
-      if (needsEsModule(file)) {
-        console.error('TypeScript with top-level await or import.meta needs Node.js 22.18 or newer.');
-        process.exit(1);
-      }
+      refuseEsModule(file);
       module._compile(compile(file), file);
     };
   }

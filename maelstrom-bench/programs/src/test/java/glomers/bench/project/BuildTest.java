@@ -118,9 +118,26 @@ final class BuildTest {
     repository.write(
         "src/echo.ts",
         "#!/usr/bin/env node\nimport { setTimeout } from 'node:timers/promises';\nawait setTimeout(1);\nconsole.log('echo_ok');\n");
-    assertThat(TestPrograms.output(new ProcessBuilder(build("1").toString())))
-        .containsAnyOf("echo_ok", "needs Node.js 22.18")
-        .doesNotContain("await is not defined");
+    assertRunsOrDoesNotBuild("top-level await or import.meta needs Node.js 22.18");
+  }
+
+  @Test
+  void typescript_before_npm_install_runs_or_does_not_build() throws IOException {
+    assumeInstalled("node");
+    repository.write("package.json", "{\"devDependencies\": {\"typescript\": \"5\"}}");
+    repository.write(
+        "echo.ts", "#!/usr/bin/env node\nconst type: string = 'echo_ok';\nconsole.log(type);\n");
+    assertRunsOrDoesNotBuild("npm install");
+  }
+
+  /** The outcome depends on whether the installed Node.js runs TypeScript itself. */
+  private void assertRunsOrDoesNotBuild(String advice) throws IOException {
+    try {
+      assertThat(TestPrograms.output(new ProcessBuilder(build("1").toString())))
+          .contains("echo_ok");
+    } catch (ProjectException e) {
+      assertThat(e).hasMessageContaining(advice).hasMessageNotContaining("types.js");
+    }
   }
 
   @Test
