@@ -1,7 +1,5 @@
 package glomers.bench.terminal;
 
-import static glomers.bench.flag.ShellWords.quote;
-
 import glomers.bench.flag.ShellWords;
 import java.io.File;
 import java.lang.management.ManagementFactory;
@@ -25,7 +23,7 @@ public final class CommandText {
 
   /** Returns the shell command that runs the bench with the given arguments. */
   public static String of(List<String> arguments) {
-    return program() + " " + ShellWords.join(arguments);
+    return program() + " " + ShellWords.printable(arguments);
   }
 
   public static String of(String... arguments) {
@@ -44,9 +42,9 @@ public final class CommandText {
       return "maelstrom-bench"; // the class path has several entries, as in tests
     }
     if (isOnPath(jar)) {
-      return quote(jar.getFileName().toString());
+      return ShellWords.printable(jar.getFileName().toString());
     }
-    String text = quote(jar.getNameCount() == 1 ? "./" + jar : jar.toString());
+    String text = ShellWords.printable(jar.getNameCount() == 1 ? "./" + jar : jar.toString());
     return Files.isExecutable(jar) ? text : "java -jar " + text;
   }
 

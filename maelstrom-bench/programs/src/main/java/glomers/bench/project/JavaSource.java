@@ -183,7 +183,7 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
         errors.stream().anyMatch(error -> error.getCode().equals("compiler.err.doesnt.exist"));
     return lacksPackage && Files.exists(pom)
         ? "If the package belongs to a dependency in pom.xml, run this command and check again:\n  "
-            + ShellWords.join(
+            + ShellWords.printable(
                 List.of("mvn", "-f", pom.toString(), "clean", "dependency:copy-dependencies"))
         : "";
   }

@@ -215,7 +215,7 @@ public record NamedFile(Path path) implements Program {
     require(obstacle.isEmpty(), obstacle.orElse(""));
     require(
         Files.isExecutable(bin),
-        bin + " is not executable. Run: chmod +x " + ShellWords.quote(bin.toString()));
+        bin + " is not executable. Run: chmod +x " + ShellWords.printable(bin.toString()));
   }
 
   /** Throws a {@link LaunchException} unless the file can be started as a process. */

@@ -36,7 +36,7 @@ public final class Project {
 
   /** Opens the repository that contains a directory. */
   public Project(Path workingDirectory, Builder builder) {
-    this(workingDirectory, builder, words -> "maelstrom-bench " + ShellWords.join(words));
+    this(workingDirectory, builder, words -> "maelstrom-bench " + ShellWords.printable(words));
   }
 
   /**

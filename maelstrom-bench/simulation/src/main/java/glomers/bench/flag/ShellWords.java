@@ -1,6 +1,7 @@
 package glomers.bench.flag;
 
 import glomers.bench.text.PlainText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +23,7 @@ public final class ShellWords {
      */
     SHELL(
         "[|&;`]+|\\d?>+",
-        "'([^']*)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|(\\$\\((?:[^()]++|\\([^()]*+\\))*+\\)|[^\\s\\h|&;`'\"])"),
+        "\\$'((?:\\\\n|\\\\x[0-9a-f]{2})++)'|'([^']*)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|(\\$\\((?:[^()]++|\\([^()]*+\\))*+\\)|[^\\s\\h|&;`'\"])"),
     /**
      * That of the choice file, in which bars separate columns, and a backslash is an ordinary
      * character. The curly quotes of word processors count at the start of a word or value.
@@ -76,6 +77,46 @@ public final class ShellWords {
     return PlainText.join(words.stream().map(ShellWords::quote), " ");
   }
 
+  /**
+   * Formats a command for a person to paste into a shell. A terminal cannot show some characters,
+   * so they become escapes such as {@code $'\n'}, which Bash and Zsh read.
+   */
+  public static String printable(List<String> words) {
+    return PlainText.join(words.stream().map(ShellWords::printable), " ");
+  }
+
+  public static String printable(String word) {
+    var text = new StringBuilder();
+    int start = 0;
+    for (int index = 0; index < word.length(); index = word.offsetByCodePoints(index, 1)) {
+      int character = word.codePointAt(index);
+      if (character == '\t' || !PlainText.isPlain(character)) {
+        text.append(index > start ? quote(word.substring(start, index)) : "");
+        start = word.offsetByCodePoints(index, 1);
+        text.append("$'").append(escape(word.substring(index, start))).append("'");
+      }
+    }
+    return text + (start == 0 || start < word.length() ? quote(word.substring(start)) : "");
+  }
+
+  /** Escapes the bytes of a character, because Bash's Unicode escapes depend on the locale. */
+  private static String escape(String character) {
+    var escapes = new StringBuilder();
+    for (byte one : character.getBytes(StandardCharsets.UTF_8)) {
+      escapes.append(one == '\n' ? "\\n" : PlainText.format("\\x%02x", one & 0xff));
+    }
+    return escapes.toString();
+  }
+
+  private static String unescape(String escapes) {
+    String digits = escapes.replace("\\n", "0a").replace("\\x", "");
+    byte[] bytes = new byte[digits.length() / 2];
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) Integer.parseInt(digits.substring(2 * i, 2 * i + 2), 16);
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
   /** Splits a line into tokens. The caller decides where a comment begins. */
   public static List<Token> split(String line, Syntax syntax) {
     List<Token> tokens = new ArrayList<>();
@@ -119,9 +160,11 @@ public final class ShellWords {
             default -> written;
           });
       value.append(
-          syntax == Syntax.SHELL && quote == '"'
-              ? content.replaceAll("\\\\([\"\\\\$`])", "$1")
-              : content);
+          switch (syntax == Syntax.SHELL ? quote : ' ') {
+            case '"' -> content.replaceAll("\\\\([\"\\\\$`])", "$1");
+            case '$' -> unescape(content);
+            default -> content;
+          });
     } while (part.region(part.end(), part.regionEnd()).lookingAt());
     return new Token(Kind.WORD, source.toString(), value.toString());
   }

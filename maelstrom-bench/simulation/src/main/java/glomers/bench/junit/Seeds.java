@@ -432,7 +432,7 @@ public final class Seeds {
 
   /** Returns the command that reruns one test, for the build tool in use. */
   private static String command(String test) {
-    String name = ShellWords.quote(test);
+    String name = ShellWords.printable(test);
     if (System.getProperty("org.gradle.test.worker") == null) {
       return "mvn test -Dtest=" + name;
     }

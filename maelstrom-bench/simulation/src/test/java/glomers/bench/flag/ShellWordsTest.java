@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.flag.ShellWords.Syntax;
 import glomers.bench.flag.ShellWords.Token;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,5 +71,34 @@ final class ShellWordsTest {
   void a_command_substitution_stays_in_its_word() {
     assertThat(parsed("bin/$(basename $(pwd) | cut -c1) x", Syntax.SHELL))
         .containsExactly("bin/$(basename $(pwd) | cut -c1)", "x");
+  }
+
+  @Tag("integration")
+  @Test
+  void a_printed_command_has_no_control_character_and_keeps_its_words() throws IOException {
+    List<String> words =
+        List.of(
+            "",
+            "a b",
+            "fast\nbug",
+            "\n",
+            "it's\r\n",
+            "a\tb",
+            "x\u200cy",
+            "\u001b[31m",
+            "$'\\n'",
+            "\udb40\udc671");
+    String line = ShellWords.printable(words);
+    Process bash = new ProcessBuilder("bash", "-c", "printf '%s\\0' " + line).start();
+
+    assertThat(line).matches("[ -~]*");
+    assertThat(bash.inputReader(StandardCharsets.UTF_8).readAllAsString().split("\0"))
+        .containsExactlyElementsOf(words);
+    assertThat(parsed(line, Syntax.SHELL)).isEqualTo(words);
+  }
+
+  @Test
+  void visible_characters_are_printed_as_they_are() {
+    assertThat(ShellWords.printable(List.of("é 😀", "a\nb"))).isEqualTo("'é 😀' a$'\\n'b");
   }
 }

@@ -83,7 +83,7 @@ final class MaelstromRun {
         givenOptions.isEmpty()
             ? JepsenLog.arguments(folder.path().resolve("jepsen.log"))
             : Stream.concat(Stream.of("test"), givenOptions.stream()).toList();
-    String command = arguments.isEmpty() ? "" : "maelstrom " + ShellWords.join(arguments);
+    String command = arguments.isEmpty() ? "" : "maelstrom " + ShellWords.printable(arguments);
     EventHistory history =
         HistoryReader.readEvents(file, nodes, concurrency(arguments, nodes.size()));
     List<Operation> operations = history.operations();

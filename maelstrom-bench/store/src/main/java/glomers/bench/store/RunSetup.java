@@ -110,11 +110,12 @@ public record RunSetup(
   private static String arguments(List<String> words, Path folder) {
     List<String> given = words.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
     if (!given.isEmpty() || option(words, "--plan").isEmpty()) {
-      return ShellWords.join(given);
+      return ShellWords.printable(given);
     }
     try {
       JsonNode plan = Json.parse(Files.readAllBytes(folder.resolve(RunFolder.PLAN)));
-      return ShellWords.join(plan.path("arguments").valueStream().map(JsonNode::asString).toList());
+      return ShellWords.printable(
+          plan.path("arguments").valueStream().map(JsonNode::asString).toList());
     } catch (IOException | JacksonException e) {
       return "(with the arguments of its plan)"; // a replay that passes stores no plan
     }

@@ -87,7 +87,7 @@ public record TestedProgram(Path bin, NodeOptions node, Path built, Optional<Str
         Stream.of(start, List.of("--bin", bin.toString()), options, node.words(), end)
             .flatMap(List::stream)
             .toList();
-    return buildCommand.map(build -> "sh -c " + ShellWords.quote(build) + " && ").orElse("")
+    return buildCommand.map(build -> "sh -c " + ShellWords.printable(build) + " && ").orElse("")
         + CommandText.of(words);
   }
 }
