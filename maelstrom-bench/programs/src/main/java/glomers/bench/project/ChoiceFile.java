@@ -94,11 +94,24 @@ record ChoiceFile(Path path) {
       // A path that looks like a command needs a prefix.
       columns.add(ShellWords.join(words).replaceFirst("(?i)^(build|run):", "./$0"));
     }
-    lines.add(String.join(" | ", columns));
+    lines.add(readable(String.join(" | ", columns)));
     try {
       Files.write(path, lines);
     } catch (IOException e) {
       throw new ProjectException("Cannot write %s: %s.", path, e);
+    }
+  }
+
+  /** Refuses a line that would make the whole file unreadable. */
+  private static String readable(String line) {
+    try {
+      ChoiceLine.require(line.lines().count() == 1, "has a line break in a path or an argument");
+      ChoiceLine.parse(0, line);
+      return line;
+    } catch (IllegalArgumentException e) {
+      throw new ProjectException(
+          "Cannot save this choice in %s, because it %s. Change that word, or leave out --save.",
+          NAME, e.getMessage());
     }
   }
 }

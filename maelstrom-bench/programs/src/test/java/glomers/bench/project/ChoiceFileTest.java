@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -145,5 +146,17 @@ final class ChoiceFileTest {
     assertThat(watcher.hasChanged()).isFalse();
     repository.write("my node.lua", "-- saved");
     assertThat(watcher.hasChanged()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\n}", "a\r", "—fast"})
+  void a_word_that_would_make_the_file_unreadable_is_refused_before_writing(
+      String word, @TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve(ChoiceFile.NAME), "1 | node.py\n");
+
+    assertThatThrownBy(() ->
+            new ChoiceFile(file).record("2", List.of("node.py", "--", word), Optional.empty()))
+        .hasMessageStartingWith("Cannot save this choice");
+    assertThat(file).hasContent("1 | node.py\n");
   }
 }
