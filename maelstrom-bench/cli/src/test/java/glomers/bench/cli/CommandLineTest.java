@@ -324,4 +324,13 @@ final class CommandLineTest {
     assertThat(BenchCli.run(command + " --help").out())
         .containsIgnoringWhitespaces(Metric.STABLE_MEDIAN.meaning());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"test -w echo --simulate --bin pom.xml", "check -w echo pom.xml"})
+  void a_huge_cluster_is_refused_with_its_limit(String command) {
+    BenchCli bench = BenchCli.run(command + " --node-count 2000000000");
+
+    assertThat(bench.err()).contains("--node-count must be from 1 to 10000");
+    assertThat(bench.status()).isEqualTo(254);
+  }
 }

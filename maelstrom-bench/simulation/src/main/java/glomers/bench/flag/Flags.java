@@ -261,7 +261,11 @@ public final class Flags {
     require(number.signum() >= 0, "%s must not be negative", name(flag));
     require(number.signum() > 0 || !flag.isPositive(), "%s must be positive", name(flag));
     require(
-        number.doubleValue() <= flag.max(), "%s must be from 0 to %.0f", name(flag), flag.max());
+        number.doubleValue() <= flag.max(),
+        "%s must be from %d to %.0f",
+        name(flag),
+        flag.isPositive() ? 1 : 0,
+        flag.max());
     return number;
   }
 

@@ -35,6 +35,9 @@ public record TestOptions(
     Demands demands,
     @Flag(value = "--seed", label = "NUM", preset = "0") long seed) {
 
+  /** Each node receives the names of all nodes, so a cluster's memory grows quadratically. */
+  public static final int MAX_NODES = 10_000;
+
   /**
    * The client load. Worker i sends its requests to node i modulo the cluster size.
    *
@@ -313,7 +316,8 @@ public record TestOptions(
   }
 
   /** An alternative to listing the nodes: a count, for nodes named n0, n1 and so on. */
-  record NodeCount(@Flag(value = "--node-count", label = "NUM", isPositive = true) int nodes) {}
+  record NodeCount(
+      @Flag(value = "--node-count", label = "NUM", isPositive = true, max = MAX_NODES) int nodes) {}
 
   /** Returns all options that {@link #read} accepts. */
   public static List<Flag> flags() {

@@ -309,6 +309,10 @@ public final class TestFlags {
 
   /** Validates the constraints that involve several options or the workload. */
   private static TestOptions checked(TestOptions options) {
+    require(
+        options.nodes().size() <= TestOptions.MAX_NODES,
+        "A cluster can have at most %,d nodes.",
+        TestOptions.MAX_NODES);
     for (String name : options.nodes()) {
       require(!name.isBlank(), "A node's name is empty. Is there an extra comma?");
       require(

@@ -162,11 +162,9 @@ public final class CheckCommand extends Subcommand {
         "%s is a folder. To check a stored run, use: %s",
         file,
         analyze);
-    List<String> nodes =
-        IntStream.range(0, nodeCount == null ? 0 : nodeCount)
-            .mapToObj(number -> "n" + number)
-            .toList();
-    int clients = clients(Math.max(1, nodes.size()));
+    int count = nodeCount == null ? 0 : nodeCount;
+    int clients = clients(Math.max(1, count)); // also validates the count
+    List<String> nodes = IntStream.range(0, count).mapToObj(number -> "n" + number).toList();
     try (Reader reader =
         UserText.reader(file.equals("-") ? System.in : Files.newInputStream(Path.of(file)))) {
       List<Operation> all = HistoryReader.read(reader, name(), nodes, clients, this::note);
