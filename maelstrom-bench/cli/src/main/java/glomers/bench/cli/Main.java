@@ -69,7 +69,8 @@ public final class Main implements Runnable {
     Locale.setDefault(Locale.ROOT); // for libraries, the compiler and simulated Java nodes
     Terminal terminal = Terminal.standard(); // may replace System.err
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
-    MemoryShortage.endsTheProcess(STATUS_BROKEN, err);
+    MemoryShortage.endsTheProcess(
+        arguments.isEmpty() ? "" : arguments.getFirst(), STATUS_BROKEN, err);
     try {
       System.exit(run(new Session(terminal, err, arguments, clock)));
     } catch (Error e) { // for example, out of memory; the JVM's own status 1 means "invalid"

@@ -4,6 +4,7 @@ import glomers.bench.text.PlainText;
 import java.io.PrintWriter;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -18,11 +19,12 @@ final class MemoryShortage {
 
   private static final long MEBIBYTES = Runtime.getRuntime().maxMemory() / MEBIBYTE;
 
-  private static final String SENTENCE =
-      PlainText.format(
-          "maelstrom-bench ran out of its %,d MiB of memory. Lower --rate, --time-limit or"
-              + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.",
-          MEBIBYTES, 2 * MEBIBYTES);
+  /** The commands that read files instead of running nodes. */
+  private static final Set<String> READERS =
+      Set.of("check", "analyze", "report", "merge", "limits", "serve");
+
+  /** Formatted in advance, because formatting needs memory. */
+  private static volatile String sentence = sentenceFor("");
 
   private static final AtomicBoolean IS_REPORTED = new AtomicBoolean();
 
@@ -34,6 +36,16 @@ final class MemoryShortage {
 
   private MemoryShortage() {}
 
+  private static String sentenceFor(String command) {
+    String advice =
+        READERS.contains(command)
+            ? "Use a smaller input"
+            : "Lower --rate, --time-limit, --concurrency or --node-count";
+    return PlainText.format(
+        "maelstrom-bench ran out of its %,d MiB of memory. %s, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.",
+        MEBIBYTES, advice, 2 * MEBIBYTES);
+  }
+
   /** Returns whether an {@link OutOfMemoryError} caused the failure. Does not allocate. */
   static boolean isCauseOf(Throwable failure) {
     return failure instanceof OutOfMemoryError || failure != null && isCauseOf(failure.getCause());
@@ -43,7 +55,7 @@ final class MemoryShortage {
   static void reportOnce(PrintWriter err) {
     reserve = null;
     if (IS_REPORTED.compareAndSet(false, true)) {
-      err.println(SENTENCE);
+      err.println(sentence);
     }
   }
 
@@ -56,7 +68,8 @@ final class MemoryShortage {
    *
    * @param status the exit status to use
    */
-  static void endsTheProcess(int status, PrintWriter err) {
+  static void endsTheProcess(String command, int status, PrintWriter err) {
+    sentence = sentenceFor(command);
     reserve = new byte[MEBIBYTE];
 
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {

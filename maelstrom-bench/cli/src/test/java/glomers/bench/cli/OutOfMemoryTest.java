@@ -28,8 +28,8 @@ final class OutOfMemoryTest {
   }
 
   private static final String SENTENCE =
-      "maelstrom-bench ran out of its \\d+ MiB of memory. Lower --rate, --time-limit or"
-          + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx\\d+m.";
+      "maelstrom-bench ran out of its \\d+ MiB of memory. Lower --rate, --time-limit,"
+          + " --concurrency or --node-count, or set GLOMERS_JVM_OPTIONS=-Xmx\\d+m.";
 
   @TempDir Path directory;
 

@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,7 +45,7 @@ public final class HistoryReader {
 
   private final Edn text;
   private final Consumer<String> notes;
-  private final SortedMap<Integer, Operation> operations = new TreeMap<>();
+  private final OperationLines operations = new OperationLines();
   private final List<ObjectNode> events = new ArrayList<>();
 
   /** Whether the events are log lines. If so, maps in the text are logged data, not events. */
@@ -62,7 +60,7 @@ public final class HistoryReader {
   private HistoryReader(Reader reader, String name, Consumer<String> notes) throws IOException {
     this.notes = notes;
     try {
-      String content = readUnlessForeign(reader);
+      String content = readAll(reader, InputLimits.MAX_HISTORY_CHARS);
       text = new Edn(content);
       readText(content);
       events.forEach(Vocabulary::makePlain);
@@ -76,23 +74,26 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads all text, but refuses a long input whose beginning has no event, before it fills the
-   * heap.
+   * Reads all text. Refuses an input that is too long, or whose long beginning has no event, before
+   * it fills the heap.
    */
-  private static String readUnlessForeign(Reader reader) throws IOException {
-    var content = new StringBuilder();
+  static String readAll(Reader reader, long maxChars) throws IOException {
+    List<String> chunks = new ArrayList<>(); // a growing buffer would need three times the memory
     char[] buffer = new char[1 << 16];
-    while (content.length() < MAX_CHARS_BEFORE_EVENT) {
-      int count = reader.read(buffer);
-      if (count < 0) {
-        return content.toString();
+    long length = 0;
+    for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
+      chunks.add(new String(buffer, 0, count));
+      boolean endsBeginning =
+          length < MAX_CHARS_BEFORE_EVENT && length + count >= MAX_CHARS_BEFORE_EVENT;
+      length += count;
+      if (endsBeginning && !hasSignOfEvent(String.join("", chunks))) {
+        throw new IOException("its beginning contains no events; " + FORMS);
       }
-      content.append(buffer, 0, count);
+      if (length > maxChars) {
+        throw new IOException("it " + InputLimits.exceeds(maxChars));
+      }
     }
-    if (!hasSignOfEvent(content.toString())) {
-      throw new IOException("its beginning contains no events; " + FORMS);
-    }
-    return content.toString().concat(reader.readAllAsString());
+    return String.join("", chunks);
   }
 
   /** Searches for the plain words first, which is many times faster than matching a pattern. */
@@ -117,7 +118,7 @@ public final class HistoryReader {
     boolean areOurs = !reader.operations.isEmpty();
     List<Operation> history =
         areOurs
-            ? List.copyOf(reader.operations.values())
+            ? reader.operations.toList()
             : new EventHistory(reader.events, nodes, concurrency).operations();
     Stream<? extends JsonNode> asked =
         areOurs
@@ -245,8 +246,7 @@ public final class HistoryReader {
   private String add(JsonNode value, int line) {
     try {
       if (value.has("function") && value.has("outcome")) {
-        Operation operation = operation(value);
-        operations.put(operation.index(), operation);
+        operations.add(operation(value), line);
       } else if (TYPE.matcher(":" + EventHistory.word(value, "type")).matches()) {
         events.add((ObjectNode) value);
       } else {
@@ -258,6 +258,8 @@ public final class HistoryReader {
     } catch (IllegalArgumentException e) {
       flaw =
           flaw.or(() -> Optional.of("line " + line + ": " + e.getMessage() + ": " + brief(value)));
+    } catch (IOException e) {
+      flaw = flaw.or(() -> Optional.of(e.getMessage()));
     }
     return "";
   }

@@ -4,6 +4,8 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import glomers.bench.exchange.EventWriter;
+import glomers.bench.exchange.InputLimits;
+import glomers.bench.exchange.OperationLines;
 import glomers.bench.exchange.RunLines;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -37,8 +39,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -165,10 +165,13 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * Replaces a symbolic link atomically. Does nothing if the file system has no links, or if a
-   * folder has the link's name.
+   * Replaces a link to a run atomically. Does nothing if the file system has no links, or if
+   * anything else has the link's name.
    */
   private static void link(Path link, Path target) throws IOException {
+    if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) && !isLinkToRun(link)) {
+      return;
+    }
     Path fresh =
         link.resolveSibling("." + link.getFileName() + "." + ProcessHandle.current().pid());
     try {
@@ -178,6 +181,12 @@ public record RunFolder(Path path) {
     } catch (IOException | UnsupportedOperationException e) {
       Files.deleteIfExists(fresh);
     }
+  }
+
+  /** Returns whether the bench or Maelstrom made a link. Its run may have been deleted since. */
+  private static boolean isLinkToRun(Path link) throws IOException {
+    return Files.isSymbolicLink(link)
+        && NAME.matcher(String.valueOf(Files.readSymbolicLink(link).getFileName())).lookingAt();
   }
 
   /** Writes history, faults, messages and logs, and returns the history's hash. */
@@ -200,7 +209,9 @@ public record RunFolder(Path path) {
     Path file = path.resolve(ORIGINS);
     try {
       return Files.exists(file)
-          ? Json.convert(Json.parse(Files.readAllBytes(file)), StoredOrigins.class).toOrigins()
+          ? Json.convert(
+                  Json.parse(Files.readAllBytes(InputLimits.loadable(file))), StoredOrigins.class)
+              .toOrigins()
           : Origins.NONE;
     } catch (RuntimeException e) {
       throw new IOException(file + " is corrupt. Delete it, or run the test again.", e);
@@ -259,15 +270,18 @@ public record RunFolder(Path path) {
     return Files.exists(path.resolve(RESULTS));
   }
 
-  /**
-   * Returns the operations in the order of invocation. An unfinished run has one line for an
-   * operation's invocation and one for its completion; the later line wins.
-   */
+  /** Returns the operations in the order of invocation. */
   public List<Operation> history() throws IOException {
-    SortedMap<Integer, Operation> history = new TreeMap<>();
-    read(HISTORY, line -> RunLines.operation(Json.parse(line)))
-        .forEach(operation -> history.put(operation.index(), operation));
-    return List.copyOf(history.values());
+    List<Operation> lines = read(HISTORY, line -> RunLines.operation(Json.parse(line)));
+    var history = new OperationLines();
+    try {
+      for (int i = 0; i < lines.size(); i++) {
+        history.add(lines.get(i), i + 1);
+      }
+    } catch (IOException e) {
+      throw new IOException("cannot read " + path.resolve(HISTORY) + ": " + e.getMessage(), e);
+    }
+    return history.toList();
   }
 
   public List<FaultEvent> faults() throws IOException {
@@ -291,7 +305,7 @@ public record RunFolder(Path path) {
     Path file = path.resolve(name);
     List<T> all = new ArrayList<>();
     if (Files.exists(file)) {
-      try (BufferedReader reader = Files.newBufferedReader(file)) {
+      try (BufferedReader reader = Files.newBufferedReader(InputLimits.loadable(file))) {
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
           try {
             all.add(parser.apply(line));
@@ -316,7 +330,7 @@ public record RunFolder(Path path) {
     Path file = path.resolve(LIMITS);
     try {
       return Files.exists(file)
-          ? Json.convert(Json.parse(Files.readAllBytes(file)), Limits.class)
+          ? Json.convert(Json.parse(Files.readAllBytes(InputLimits.loadable(file))), Limits.class)
           : Limits.NONE;
     } catch (JacksonException e) {
       throw new IOException(file + " is not JSON: " + e.getOriginalMessage(), e);

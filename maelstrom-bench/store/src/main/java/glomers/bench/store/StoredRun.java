@@ -1,6 +1,7 @@
 package glomers.bench.store;
 
 import glomers.bench.exchange.Edn;
+import glomers.bench.exchange.InputLimits;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
@@ -101,6 +102,7 @@ public record StoredRun(
       throw new IOException(
           folder + " is not the folder of a finished run. Pass a folder such as store/latest.");
     }
+    InputLimits.loadable(file);
     try {
       return (ObjectNode)
           (file.equals(ours)

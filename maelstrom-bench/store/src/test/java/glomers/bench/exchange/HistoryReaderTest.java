@@ -351,4 +351,33 @@ final class HistoryReaderTest {
 
     assertThat(read(line)).map(one -> HistoryWriter.toJson(one).toString()).containsExactly(line);
   }
+
+  private static String line(int process, String outcome) {
+    return "{\"index\":0,\"process\":%d,\"function\":\"generate\",\"invokedNanos\":1,\"outcome\":\"%s\",\"completedNanos\":2}\n"
+        .formatted(process, outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ok, 0, ok", "ok, 1, ok", "fail, 0, ok", "ok, 0, info", "info, 1, ok"})
+  void a_second_operation_with_the_same_index_is_refused(String first, int process, String second) {
+    assertThatThrownBy(() -> read(line(0, first) + "\n" + line(process, second)))
+        .hasMessageContaining("lines 1 and 3 both have the index 0");
+  }
+
+  @Test
+  void a_completion_replaces_its_invocation() throws IOException {
+    assertThat(read(line(0, "info") + line(0, "ok")))
+        .extracting(Operation::outcome)
+        .containsExactly(Outcome.OK);
+  }
+
+  @Test
+  void a_history_is_read_up_to_its_limit() throws IOException {
+    String text = line(0, "ok").repeat(2_000);
+
+    assertThat(HistoryReader.readAll(new StringReader(text), text.length())).isEqualTo(text);
+    assertThatThrownBy(() -> HistoryReader.readAll(new StringReader(text), text.length() - 1))
+        .hasMessageContaining("exceeds the limit of")
+        .hasMessageNotContaining("--rate");
+  }
 }

@@ -4,6 +4,7 @@ import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
+import glomers.bench.exchange.InputLimits;
 import glomers.bench.file.UserText;
 import glomers.bench.json.Json;
 import glomers.bench.runner.Tally;
@@ -86,7 +87,8 @@ public final class MergeCommand extends Subcommand {
    * ignored.
    */
   private static void read(Path file, Consumer<String> onLine) {
-    try (BufferedReader reader = UserText.reader(Files.newInputStream(file))) {
+    try (BufferedReader reader =
+        UserText.reader(Files.newInputStream(InputLimits.loadable(file)))) {
       List<String> lines = reader.readAllLines();
       for (int number = 1; number <= lines.size(); number++) {
         try {
