@@ -1,7 +1,5 @@
 package glomers.broadcast;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static glomers.broadcast.Broadcasts.driverOf;
 import static glomers.broadcast.Broadcasts.step;
 import static glomers.broadcast.Trials.ALONE;
@@ -88,14 +86,9 @@ final class GuaranteesTest {
 
   @Tag("seeded")
   @Simulated(
-      workload = "broadcast",
-      nodes = 5,
-      rate = 50,
-      faults = {KILL, PARTITION},
-      nemesisInterval = 2,
-      maxDown = Integer.MAX_VALUE,
-      latency = 10,
-      seeds = 10,
+      value =
+          "-w broadcast --node-count 5 --rate 50 --nemesis kill,partition"
+              + " --nemesis-interval 2 --max-down 5 --latency 10 --runs 10",
       arguments = {"--data", "simulated"})
   void with_a_disk_acknowledged_values_survive_a_crash_of_all_nodes(Seeds seeds) {
     seeds.areValid(BroadcastProgram::main);

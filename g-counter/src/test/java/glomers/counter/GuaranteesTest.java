@@ -1,7 +1,5 @@
 package glomers.counter;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static glomers.counter.Counters.driverOf;
 import static glomers.counter.Counters.step;
 import static glomers.counter.Trials.CALM;
@@ -67,14 +65,9 @@ final class GuaranteesTest {
 
   @Tag("seeded")
   @Simulated(
-      workload = "g-counter",
-      nodes = 3,
-      rate = 50,
-      faults = {KILL, PARTITION},
-      nemesisInterval = 2,
-      maxDown = Integer.MAX_VALUE,
-      latency = 10,
-      seeds = 10,
+      value =
+          "-w g-counter --node-count 3 --rate 50 --nemesis kill,partition"
+              + " --nemesis-interval 2 --max-down 3 --latency 10 --runs 10",
       arguments = {"--data", "simulated"})
   void with_a_disk_acknowledged_adds_survive_a_crash_of_all_nodes(Seeds seeds) {
     seeds.areValid(CounterProgram::main);

@@ -1,8 +1,5 @@
 package glomers.kafka;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
-import static glomers.bench.options.TestOptions.NemesisKind.PAUSE;
 import static glomers.kafka.testing.Setup.raft;
 import static glomers.kafka.testing.Setup.step;
 
@@ -73,18 +70,9 @@ final class GuaranteesTest {
 
   @Tag("integration")
   @Simulated(
-      workload = "kafka",
-      nodes = 3,
-      concurrency = 9,
-      rate = 100,
-      faults = {KILL, PAUSE, PARTITION},
-      nemesisInterval = 2,
-      loss = 0.2,
-      duplicate = 0.2,
-      reorder = 0.2,
-      retry = 0.2,
-      latency = 20,
-      seeds = 8)
+      "-w kafka --node-count 3 --concurrency 9 --rate 100"
+          + " --nemesis kill,pause,partition --nemesis-interval 2 --loss 0.2 --duplicate 0.2"
+          + " --reorder 0.2 --retry 0.2 --latency 20 --runs 8")
   void three_raft_nodes_neither_lose_nor_duplicate_messages(Seeds seeds) {
     seeds.areValid(KafkaProgram::main);
   }
@@ -92,64 +80,35 @@ final class GuaranteesTest {
   /** With two nodes, every crash loses half of the cluster's state. */
   @Tag("integration")
   @Simulated(
-      workload = "kafka",
-      nodes = 2,
-      concurrency = 10,
-      rate = 50,
-      faults = KILL,
-      maxDown = 1,
-      nemesisInterval = 2,
-      latency = 20,
-      seeds = 20)
+      "-w kafka --node-count 2 --concurrency 10 --rate 50 --nemesis kill --max-down 1"
+          + " --nemesis-interval 2 --latency 20 --runs 20")
   void two_raft_nodes_neither_lose_nor_duplicate_messages(Seeds seeds) {
     seeds.areValid(KafkaProgram::main);
   }
 
   @Tag("integration")
   @Simulated(
-      workload = "kafka",
-      nodes = 4,
-      concurrency = 8,
-      rate = 100,
-      faults = {KILL, PAUSE, PARTITION},
-      nemesisInterval = 1,
-      loss = 0.2,
-      duplicate = 0.2,
-      retry = 0.2,
-      latency = 20,
-      seeds = 6)
+      "-w kafka --node-count 4 --concurrency 8 --rate 100"
+          + " --nemesis kill,pause,partition --nemesis-interval 1 --loss 0.2 --duplicate 0.2"
+          + " --retry 0.2 --latency 20 --runs 6")
   void four_raft_nodes_neither_lose_nor_duplicate_messages(Seeds seeds) {
     seeds.areValid(KafkaProgram::main);
   }
 
   @Tag("integration")
   @Simulated(
-      workload = "kafka",
-      nodes = 5,
-      concurrency = 10,
-      rate = 100,
-      faults = {KILL, PAUSE, PARTITION},
-      nemesisInterval = 1,
-      loss = 0.2,
-      reorder = 0.2,
-      retry = 0.2,
-      latency = 50,
-      seeds = 6)
+      "-w kafka --node-count 5 --concurrency 10 --rate 100"
+          + " --nemesis kill,pause,partition --nemesis-interval 1 --loss 0.2 --reorder 0.2"
+          + " --retry 0.2 --latency 50 --runs 6")
   void five_raft_nodes_neither_lose_nor_duplicate_messages(Seeds seeds) {
     seeds.areValid(KafkaProgram::main);
   }
 
   @Tag("seeded")
   @Simulated(
-      workload = "kafka",
-      nodes = 3,
-      concurrency = 6,
-      rate = 100,
-      faults = {KILL, PARTITION},
-      nemesisInterval = 2,
-      maxDown = Integer.MAX_VALUE,
-      latency = 10,
-      seeds = 10,
+      value =
+          "-w kafka --node-count 3 --concurrency 6 --rate 100 --nemesis kill,partition"
+              + " --nemesis-interval 2 --max-down 3 --latency 10 --runs 10",
       arguments = {"--data", "simulated"})
   void raft_with_disks_tolerates_the_crash_of_all_nodes(Seeds seeds) {
     seeds.areValid(KafkaProgram::main);

@@ -1,7 +1,5 @@
 package glomers.txn;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static glomers.txn.Trials.alone;
 import static glomers.txn.Trials.busy;
 import static glomers.txn.Trials.calm;
@@ -101,16 +99,10 @@ final class GuaranteesTest {
 
   @Tag("seeded")
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 3,
-      concurrency = 6,
-      rate = 100,
-      consistencyModels = "causal-cerone",
-      faults = {KILL, PARTITION},
-      nemesisInterval = 2,
-      maxDown = Integer.MAX_VALUE,
-      latency = 10,
-      seeds = 10,
+      value =
+          "-w txn-rw-register --node-count 3 --concurrency 6 --rate 100"
+              + " --consistency-models causal-cerone --nemesis kill,partition --nemesis-interval 2"
+              + " --max-down 3 --latency 10 --runs 10",
       arguments = {"--data", "simulated"})
   void with_a_disk_acknowledged_writes_survive_a_crash_of_all_nodes(Seeds seeds) {
     seeds.areValid(TxnProgram::main);

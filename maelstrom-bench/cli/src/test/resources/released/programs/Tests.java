@@ -18,7 +18,7 @@ import tools.jackson.databind.node.IntNode;
 
 final class FloodTest {
 
-  @Simulated(workload = "broadcast", nodes = 5, rate = 10, faults = PARTITION, seeds = 200)
+  @Simulated("-w broadcast --node-count 5 --rate 10 --nemesis partition --runs 200")
   void what_was_acknowledged_reaches_everybody(Seeds seeds) {
     seeds.areValid(Flood::main);
   }

@@ -1,7 +1,5 @@
 package glomers.txn.deltas;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static glomers.txn.Txns.readTexts;
 import static glomers.txn.Txns.run;
 import static glomers.txn.Txns.w;
@@ -29,99 +27,53 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RandomFaultsTest {
 
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 3,
-      concurrency = 6,
-      rate = 150,
-      timeLimit = 2,
-      recovery = 3,
-      faults = PARTITION,
-      nemesisInterval = 0.2,
-      loss = 0.1,
-      duplicate = 0.1,
-      latency = 5,
-      consistencyModels = "causal-cerone",
-      totallyAvailable = true,
-      seeds = 8)
+      "-w txn-rw-register --node-count 3 --concurrency 6 --rate 150 --time-limit 2"
+          + " --recovery 3 --nemesis partition --nemesis-interval 0.2 --loss 0.1"
+          + " --duplicate 0.1 --latency 5 --consistency-models causal-cerone"
+          + " --availability total --runs 8")
   void three_nodes_are_valid_under_faults(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 5,
-      concurrency = 10,
-      rate = 250,
-      timeLimit = 2,
-      recovery = 3,
-      faults = PARTITION,
-      nemesisInterval = 0.2,
-      loss = 0.1,
-      duplicate = 0.1,
-      latency = 5,
-      consistencyModels = "causal-cerone",
-      totallyAvailable = true,
-      seeds = 4,
+      value =
+          "-w txn-rw-register --node-count 5 --concurrency 10 --rate 250 --time-limit 2"
+              + " --recovery 3 --nemesis partition --nemesis-interval 0.2 --loss 0.1"
+              + " --duplicate 0.1 --latency 5 --consistency-models causal-cerone"
+              + " --availability total --runs 4",
       arguments = {"--step-millis", "3"})
   void five_nodes_are_valid_with_overlapping_transactions(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 3,
-      concurrency = 6,
-      rate = 150,
-      timeLimit = 2,
-      recovery = 5,
-      faults = PARTITION,
-      nemesisInterval = 0.2,
-      loss = 0.1,
-      duplicate = 0.1,
-      latency = 5,
-      consistencyModels = "causal-cerone",
-      totallyAvailable = true,
-      seeds = 5,
+      value =
+          "-w txn-rw-register --node-count 3 --concurrency 6 --rate 150 --time-limit 2"
+              + " --recovery 5 --nemesis partition --nemesis-interval 0.2 --loss 0.1"
+              + " --duplicate 0.1 --latency 5 --consistency-models causal-cerone"
+              + " --availability total --runs 5",
       arguments = {"--max-message-bytes", "2000"})
   void three_nodes_are_valid_with_paged_deltas(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 9,
-      concurrency = 18,
-      rate = 250,
-      timeLimit = 2,
-      recovery = 5,
-      faults = PARTITION,
-      nemesisInterval = 0.2,
-      loss = 0.1,
-      duplicate = 0.1,
-      latency = 5,
-      consistencyModels = "causal-cerone",
-      totallyAvailable = true,
-      seeds = 1,
+      value =
+          "-w txn-rw-register --node-count 9 --concurrency 18 --rate 250 --time-limit 2"
+              + " --recovery 5 --nemesis partition --nemesis-interval 0.2 --loss 0.1"
+              + " --duplicate 0.1 --latency 5 --consistency-models causal-cerone"
+              + " --availability total --runs 1",
       arguments = {"--max-message-bytes", "6000"})
   void nine_nodes_are_valid_with_paged_deltas(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 5,
-      concurrency = 10,
-      rate = 250,
-      timeLimit = 5,
-      recovery = 5,
-      faults = {KILL, PARTITION},
-      nemesisInterval = 0.3,
-      maxDown = 4,
-      loss = 0.2,
-      duplicate = 0.2,
-      latency = 5,
-      consistencyModels = "read-committed",
-      seeds = 3,
+      value =
+          "-w txn-rw-register --node-count 5 --concurrency 10 --rate 250 --time-limit 5"
+              + " --recovery 5 --nemesis kill,partition --nemesis-interval 0.3 --max-down 4"
+              + " --loss 0.2 --duplicate 0.2 --latency 5 --consistency-models read-committed"
+              + " --runs 3",
       arguments = {"--max-message-bytes", "5000"})
   void five_nodes_are_valid_when_all_but_one_may_be_down(Seeds seeds) {
     seeds.allowingUnreplicatedLoss().areValid(TxnProgram::main);

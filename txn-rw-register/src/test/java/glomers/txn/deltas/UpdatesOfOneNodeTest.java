@@ -1,6 +1,5 @@
 package glomers.txn.deltas;
 
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.history.Operation;
@@ -28,18 +27,9 @@ final class UpdatesOfOneNodeTest {
 
   @Tag("integration")
   @Simulated(
-      workload = "txn-rw-register",
-      nodes = 3,
-      concurrency = 6,
-      rate = 300,
-      timeLimit = 2,
-      recovery = 1,
-      faults = PARTITION,
-      nemesisInterval = 0.2,
-      loss = 0.1,
-      duplicate = 0.1,
-      latency = 5,
-      seeds = 4)
+      "-w txn-rw-register --node-count 3 --concurrency 6 --rate 300 --time-limit 2"
+          + " --recovery 1 --nemesis partition --nemesis-interval 0.2 --loss 0.1"
+          + " --duplicate 0.1 --latency 5 --runs 4")
   void two_updates_on_one_node_never_overwrite_the_same_version(Seeds seeds) {
     assertThat(seeds.histories(Txns.deltas()))
         .isNotEmpty()

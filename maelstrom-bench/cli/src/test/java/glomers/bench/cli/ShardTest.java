@@ -63,7 +63,7 @@ final class ShardTest {
     for (int number = 1; number <= 3; number++) {
       BenchCli part = BenchCli.run(sweep + file(number + ".jsonl") + " --shard " + number + "/3");
       assertThat(part.status()).as(part.toString()).isZero();
-      assertThat(part.out()).contains(" cores, shard " + number + "/3");
+      assertThat(part.out()).containsPattern(" cores?, shard " + number + "/3");
     }
     BenchCli whole = BenchCli.run(sweep + file("whole.jsonl"));
     assertThat(whole.out()).contains("7 of 7 seeds valid");

@@ -1,27 +1,8 @@
 package glomers.bench.junit;
 
-import static glomers.bench.options.Setting.AVAILABILITY;
 import static glomers.bench.options.Setting.CONCURRENCY;
-import static glomers.bench.options.Setting.DUPLICATE;
-import static glomers.bench.options.Setting.KEY_COUNT;
-import static glomers.bench.options.Setting.LATENCY;
-import static glomers.bench.options.Setting.LATENCY_DIST;
-import static glomers.bench.options.Setting.LOSS;
-import static glomers.bench.options.Setting.MAX_DOWN;
-import static glomers.bench.options.Setting.MAX_STALE;
-import static glomers.bench.options.Setting.MAX_STALL;
-import static glomers.bench.options.Setting.MODELS;
-import static glomers.bench.options.Setting.NEMESIS;
-import static glomers.bench.options.Setting.NEMESIS_INTERVAL;
 import static glomers.bench.options.Setting.NODES;
 import static glomers.bench.options.Setting.NODE_COUNT;
-import static glomers.bench.options.Setting.RATE;
-import static glomers.bench.options.Setting.RECOVERY;
-import static glomers.bench.options.Setting.REORDER;
-import static glomers.bench.options.Setting.RETRY;
-import static glomers.bench.options.Setting.SEED;
-import static glomers.bench.options.Setting.TIME_LIMIT;
-import static glomers.bench.options.Setting.WORKLOAD;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.engine.LimitClock;
@@ -33,7 +14,6 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.jvm.LoadedProgram;
-import glomers.bench.options.Setting;
 import glomers.bench.options.Setting.Count;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
@@ -61,7 +41,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +79,14 @@ public final class Seeds {
 
   /** The option for the number of seeds. */
   private static final String RUNS = "--runs";
+
+  private static final String DEFAULT_RUNS = "100";
+  private static final int DEFAULT_NODES = 5;
+
+  /** The defaults of {@link Simulated} that differ from those of the {@code test} command. */
+  private static final Settings DEFAULTS =
+      Settings.parse(
+          "--seed 1 --time-limit 20 --rate 20 --nemesis-interval 5 --latency-dist exponential");
 
   private static final String SEED_PROPERTY = "simulated.seed";
 
@@ -140,9 +127,9 @@ public final class Seeds {
 
   static Seeds of(Simulated conditions, String test) {
     Map<String, String> words = Flags.split(conditions.value());
-    String runs = words.getOrDefault(RUNS, "" + conditions.seeds());
+    String runs = words.getOrDefault(RUNS, DEFAULT_RUNS);
     words.remove(RUNS);
-    TestOptions options = options(conditions, Settings.parse(words));
+    TestOptions options = options(Settings.parse(words));
     Long only = Long.getLong(SEED_PROPERTY);
     long first = only != null ? only : options.seed();
     long count = only != null ? 1 : multiplied(Integer.parseInt(runs));
@@ -242,52 +229,16 @@ public final class Seeds {
     return with(options.withAdversity(options.adversity().withDurability(Durability.SURVIVORS)));
   }
 
-  private static TestOptions options(Simulated conditions, Settings given) {
-    Settings settings =
-        Settings.NONE
-            .with(SEED, conditions.seed())
-            .with(WORKLOAD, conditions.workload())
-            .with(TIME_LIMIT, conditions.timeLimit())
-            .with(RATE, conditions.rate())
-            .with(RECOVERY, conditions.recovery())
-            .with(NEMESIS, new LinkedHashSet<>(List.of(conditions.faults())))
-            .with(NEMESIS_INTERVAL, conditions.nemesisInterval())
-            .with(LATENCY, conditions.latency())
-            .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL)
-            .with(LOSS, conditions.loss())
-            .with(DUPLICATE, conditions.duplicate())
-            .with(REORDER, conditions.reorder())
-            .with(RETRY, conditions.retry());
-    int maxDown = conditions.maxDown();
-    settings = withUnlessZero(settings, KEY_COUNT, conditions.keyCount());
-    settings = withUnlessZero(settings, MAX_STALL, conditions.maxStall());
-    settings = withUnlessZero(settings, MAX_STALE, conditions.maxStale());
-    settings = withUnlessZero(settings, AVAILABILITY, conditions.totallyAvailable() ? 1 : 0);
-    if (maxDown != 0) {
-      settings =
-          settings.with(
-              MAX_DOWN, maxDown >= conditions.nodes() ? Count.perNode(1) : Count.of(maxDown));
-    }
-    if (conditions.consistencyModels().length > 0) {
-      settings =
-          settings.with(
-              MODELS, List.of(String.join(",", conditions.consistencyModels()).split("\\s*,\\s*")));
-    }
+  private static TestOptions options(Settings given) {
+    Settings settings = DEFAULTS;
     if (!given.has(NODES)) { // the node count would override the explicit node names
-      settings = settings.with(NODE_COUNT, conditions.nodes());
+      settings = settings.with(NODE_COUNT, DEFAULT_NODES);
     }
     settings = settings.overriddenBy(given);
     TestOptions options = settings.toOptions();
     int nodes = options.nodes().size();
-    int clients =
-        conditions.concurrency() != 0
-            ? conditions.concurrency()
-            : Math.max(nodes, Workloads.concurrencyUnit(options.workload(), nodes));
+    int clients = Math.max(nodes, Workloads.concurrencyUnit(options.workload(), nodes));
     return settings.withDefault(CONCURRENCY, Count.of(clients)).toOptions();
-  }
-
-  private static Settings withUnlessZero(Settings settings, Setting<Number> setting, double value) {
-    return value == 0 ? settings : settings.with(setting, value);
   }
 
   /** Asserts that every seed is valid. */

@@ -1,7 +1,5 @@
 package glomers.bench.junit;
 
-import static glomers.bench.options.TestOptions.NemesisKind.KILL;
-import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -63,13 +61,8 @@ final class SimulatedTest {
 
   @Tag("seeded")
   @Simulated(
-      workload = "unique-ids",
-      nodes = 3,
-      rate = 50,
-      timeLimit = 10,
-      faults = {KILL, PARTITION},
-      loss = 0.2,
-      seeds = 20)
+      "-w unique-ids --node-count 3 --rate 50 --time-limit 10 --nemesis kill,partition"
+          + " --loss 0.2 --runs 20")
   void a_correct_node_is_valid_and_a_broken_node_shows_its_anomaly(Seeds seeds) {
     seeds.areValid(Steps::main);
     seeds.show("duplicate-id", Counting::main);
@@ -173,7 +166,7 @@ final class SimulatedTest {
   }
 
   @Tag("seeded")
-  @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 5)
+  @Simulated("-w unique-ids --node-count 3 --rate 20 --time-limit 5 --runs 5")
   void nodes_share_no_static_fields(Seeds seeds) {
     seeds.allShowOnly("duplicate-id", CountingTogether::main);
     seeds.allShowOnly(
@@ -196,13 +189,13 @@ final class SimulatedTest {
   }
 
   @Tag("integration")
-  @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 1)
+  @Simulated("-w unique-ids --node-count 3 --rate 20 --time-limit 5 --runs 1")
   void a_node_in_an_infinite_loop_is_stopped(Seeds seeds) {
     seeds.allShowOnly(Seeds.ENDED_ITSELF, Endless::main);
   }
 
   @Tag("seeded")
-  @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 2)
+  @Simulated("-w unique-ids --node-count 3 --rate 20 --time-limit 5 --runs 2")
   void a_node_that_exits_does_not_terminate_the_test_jvm(Seeds seeds) {
     seeds.allShowOnly(
         Seeds.ENDED_ITSELF,
@@ -218,7 +211,7 @@ final class SimulatedTest {
   }
 
   @Tag("seeded")
-  @Simulated(workload = "queue", nodes = 1, seeds = 1)
+  @Simulated("-w queue --node-count 1 --runs 1")
   void an_unknown_workload_or_a_main_without_a_node_is_rejected(Seeds seeds) {
     assertThatThrownBy(() -> seeds.areValid(Counting::main))
         .hasMessageContaining("unknown workload 'queue'; known: ");
