@@ -93,7 +93,7 @@ public record Builder(Path cache, Consumer<String> progress) {
     }
   }
 
-  private static ProjectException cannotWrite(Path path, IOException cause) {
+  static ProjectException cannotWrite(Path path, IOException cause) {
     return new ProjectException(
         "Cannot create %s (%s). Set XDG_CACHE_HOME to a writable directory.", path, cause);
   }

@@ -36,7 +36,7 @@ record CargoProgram(
     boolean isDefaultRun)
     implements Program {
 
-  private static final String INSTALLATION = "https://rustup.rs";
+  static final String INSTALLATION = "https://rustup.rs";
 
   private static final Pattern THREADS =
       Pattern.compile(
@@ -60,10 +60,7 @@ record CargoProgram(
         continue; // a workspace member that Cargo has already described
       }
       try {
-        List<String> command = List.of("cargo", "metadata", "--no-deps", "--format-version=1");
-        JsonNode metadata =
-            Json.parse(builder.run(manifest.getParent(), command, Map.of(), INSTALLATION));
-        for (JsonNode member : metadata.path("packages")) {
+        for (JsonNode member : metadata(manifest.getParent(), builder).path("packages")) {
           Path path = Path.of(member.path("manifest_path").asString());
           if (described.add(path)) {
             programs.addAll(targets(path.getParent(), member));
@@ -74,6 +71,16 @@ record CargoProgram(
       }
     }
     return programs;
+  }
+
+  /** Returns Cargo's description of the workspace that a directory belongs to. */
+  static JsonNode metadata(Path directory, Builder builder) {
+    List<String> command = List.of("cargo", "metadata", "--no-deps", "--format-version=1");
+    return Json.parse(builder.run(directory, command, Map.of(), INSTALLATION));
+  }
+
+  static String idOf(JsonNode member) {
+    return member.path("name").asString() + ":" + member.path("version").asString();
   }
 
   /** Returns the target that has the given {@link #path} or main file, if Cargo knows one. */
@@ -105,8 +112,8 @@ record CargoProgram(
         String name = target.path("name").asString();
         boolean isDefaultRun =
             kind.equals("bin") && name.equals(member.path("default_run").asString(""));
-        String id = member.path("name").asString() + ":" + member.path("version").asString();
-        programs.add(new CargoProgram(directory, id, kind, name, main, features, isDefaultRun));
+        programs.add(
+            new CargoProgram(directory, idOf(member), kind, name, main, features, isDefaultRun));
       }
     }
     return programs;
@@ -178,7 +185,7 @@ record CargoProgram(
       Path module = buildWebAssembly(builder);
       return BuiltProgram.simulatedOnly(module, new WebAssembly(module));
     }
-    return BuiltProgram.executable(compile(builder, List.of()));
+    return BuiltProgram.executable(CargoBuild.run(this, List.of(), builder));
   }
 
   /** Looks for threads in the workspace's sources, and for libraries that start threads. */
@@ -205,7 +212,8 @@ record CargoProgram(
   }
 
   Path buildForWasi(Builder builder) {
-    return compile(builder, List.of("--release", "--target", wasiTarget(directory, builder)));
+    return CargoBuild.run(
+        this, List.of("--release", "--target", wasiTarget(directory, builder)), builder);
   }
 
   /** Returns the installed Rust target for WASI preview 1, preferring the newer name. */
@@ -215,22 +223,5 @@ record CargoProgram(
     boolean isOld = Files.isDirectory(targets.resolve("wasm32-wasi"));
     boolean isNew = Files.isDirectory(targets.resolve("wasm32-wasip1"));
     return isOld && !isNew ? "wasm32-wasi" : "wasm32-wasip1";
-  }
-
-  private Path compile(Builder builder, List<String> options) {
-    List<String> command = new ArrayList<>(List.of("cargo", "build", "--" + targetKind, name));
-    command.add("--package=" + packageId); // a workspace's default members may not include it
-    command.add("--message-format=json-render-diagnostics");
-    features.forEach(feature -> command.add("--features=" + feature));
-    command.addAll(options);
-    return builder
-        .run(directory, command, Map.of(), INSTALLATION)
-        .lines()
-        .filter(line -> line.startsWith("{"))
-        .map(line -> Json.parse(line).path("executable"))
-        .filter(JsonNode::isString)
-        .map(executable -> Path.of(executable.stringValue()))
-        .findFirst()
-        .orElseThrow(() -> new ProjectException("Cargo built no executable for %s.", main));
   }
 }

@@ -170,7 +170,7 @@ record GoProgram(
       return BuiltProgram.executable(compile(builder));
     }
     return target == Target.WEBASSEMBLY
-        ? WasmSource.GO.build(name)
+        ? WasmSource.GO.build(name, builder)
         : GoLockstepBuild.of(this, name, builder).build();
   }
 

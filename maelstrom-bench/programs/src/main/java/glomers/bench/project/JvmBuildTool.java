@@ -28,25 +28,10 @@ enum JvmBuildTool {
       Path root = poms.getLast().getParent();
       String configuration = SourceTree.text(poms);
       Path javaHome = Jdks.toBuild(configuration);
-      List<String> command = new ArrayList<>();
-      command.add(wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn"));
-      // Tests are neither compiled nor run. Maven needs the phase to resolve other modules' test
-      // jars.
-      command.addAll(List.of("--batch-mode", "--quiet", "-Dmaven.test.skip=true", "test-compile"));
-      command.addAll(
-          List.of(
-              LIST_GOAL,
-              "-DoutputAbsoluteArtifactFilename",
-              "-DoutputEncoding=UTF-8",
-              "-DoutputFile=" + LIST_FILE));
-      if (!root.equals(module)) {
-        command.addAll(List.of("--also-make", "--projects", root.relativize(module).toString()));
-      }
-      builder.run(
-          root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
-      String dependencies = classPathOf(SourceTree.text(module.resolve(LIST_FILE)));
-      String classPath = module.resolve("target/classes") + File.pathSeparator + dependencies;
-      return Result.of(javaHome, classPath, List.of(), root, configuration);
+      String maven = wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn");
+      var build = new MavenBuild(module, root, maven, javaHome, builder);
+      IncrementalBuild.run(root, build, builder);
+      return Result.of(javaHome, build.classPath(), List.of(), root, configuration);
     }
   },
 
@@ -83,11 +68,6 @@ enum JvmBuildTool {
     }
   };
 
-  /** The goal {@code build-classpath} cannot select every scope except {@code test}. */
-  private static final String LIST_GOAL =
-      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:list";
-
-  private static final String LIST_FILE = "target/maelstrom-bench.dependencies";
   private static final Pattern LISTED_DEPENDENCY =
       Pattern.compile(
           "(?m)^ +(?<coordinates>\\S+?):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
@@ -173,6 +153,11 @@ enum JvmBuildTool {
     } catch (IOException _) {
       return false; // a directory of classes
     }
+  }
+
+  /** Returns the directory of the outermost POM that includes a module. */
+  static Path mavenRoot(Path module) {
+    return pomsUpToRoot(module).getLast().getParent();
   }
 
   /** Returns a module's POM, followed by the POMs that list it as a module, directly or not. */

@@ -138,7 +138,7 @@ public record NamedFile(Path path) implements Program {
           : BuiltProgram.traced(bin, Launch.of(file), isNative);
     }
     if (language.isPresent()) {
-      return language.get().build(bin);
+      return language.get().build(bin, builder);
     }
     if (isWasm(bin)) {
       return BuiltProgram.simulatedOnly(bin, new WebAssembly(bin));

@@ -30,8 +30,11 @@ final class SourceTree {
           "build.gradle.kts");
 
   private static final int MAX_DEPTH = 16;
+  private static final int MAX_LINKS = 2;
   private static final int MAX_FILES = 50_000;
   private static final int MAX_SOURCE_BYTES = 1_000_000;
+
+  private static final String EDITOR_FILE = ".*[~#]";
 
   private static final Set<String> SKIPPED =
       Set.of(
@@ -68,6 +71,21 @@ final class SourceTree {
     List<Path> files = new ArrayList<>();
     collect(directory, 0, files);
     return files;
+  }
+
+  /** Returns every visible file below a directory, whatever its folder is called. */
+  static List<Path> allFiles(Path directory) {
+    return allFiles(directory, /* links= */ 0).toList();
+  }
+
+  private static Stream<Path> allFiles(Path path, int links) {
+    if (Files.isRegularFile(path)) {
+      return Stream.of(path).filter(file -> !file.toString().matches(EDITOR_FILE));
+    }
+    int followed = Files.isSymbolicLink(path) ? links + 1 : links;
+    return followed > MAX_LINKS
+        ? Stream.empty()
+        : entries(path).stream().flatMap(entry -> allFiles(entry, followed));
   }
 
   /** Returns the files below a directory, or none if there are too many to search. */

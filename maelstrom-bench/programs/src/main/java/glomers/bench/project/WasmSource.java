@@ -60,15 +60,16 @@ public enum WasmSource {
   }
 
   /**
-   * Compiles a source to a WebAssembly module in a temporary folder.
+   * Compiles a source to a WebAssembly module. Cargo writes it to its own output folder, and keeps
+   * the record of its build in the cache. Other modules go to a temporary folder.
    *
    * @throws ProjectException if the compiler is missing or compilation fails
    */
-  public BuiltProgram build(Path source) {
+  public BuiltProgram build(Path source, Builder cache) {
     Builder builder = new Builder(TemporaryFolder.create(), _ -> {});
     List<Path> modules;
     try {
-      modules = modules(SourceTree.real(source), builder);
+      modules = modules(SourceTree.real(source), builder, cache);
     } catch (ProjectException e) {
       requireToolchain(source, builder);
       throw new ProjectException(
@@ -90,7 +91,10 @@ public enum WasmSource {
   private void requireToolchain(Path source, Builder builder) {
     Path smallest = builder.cache().resolve("smallest" + suffix);
     try {
-      modules(builder.write(smallest, smallestProgram.getBytes(StandardCharsets.UTF_8)), builder);
+      modules(
+          builder.write(smallest, smallestProgram.getBytes(StandardCharsets.UTF_8)),
+          builder,
+          builder);
     } catch (ProjectException e) {
       throw new ProjectException(
           "To compile %s, install %s, or compile it elsewhere for WASI. Even an empty program fails to compile on this machine:\n%s",
@@ -98,23 +102,23 @@ public enum WasmSource {
     }
   }
 
-  private List<Path> modules(Path source, Builder builder) {
+  private List<Path> modules(Path source, Builder builder, Builder cache) {
     if (this == GO) {
       return List.of(GoProgram.at(source, builder).compileForWasi(builder));
     }
     if (this == RUST
         && CargoProgram.at(source, builder).orElse(null) instanceof CargoProgram target) {
-      return List.of(cargoModule(target, source, builder));
+      return List.of(cargoModule(target, source, builder, cache));
     }
     return Files.isDirectory(source)
-        ? cargoModules(source, builder)
+        ? cargoModules(source, cache)
         : List.of(compileAlone(source, builder));
   }
 
   /** A self-contained file may compile although the rest of its package does not support WASI. */
-  private Path cargoModule(CargoProgram target, Path source, Builder builder) {
+  private Path cargoModule(CargoProgram target, Path source, Builder builder, Builder cache) {
     try {
-      return target.buildForWasi(builder);
+      return target.buildForWasi(cache);
     } catch (ProjectException ofCargo) {
       try {
         return compileAlone(source, builder);

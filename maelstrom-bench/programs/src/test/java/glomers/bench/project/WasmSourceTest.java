@@ -38,6 +38,10 @@ final class WasmSourceTest {
 
   @TempDir Path folder;
 
+  private Builder cache() {
+    return new Builder(folder.resolve(".cache"), _ -> {});
+  }
+
   private Path source(String name) throws IOException {
     return Files.copy(TestPrograms.find(name), folder.resolve(name));
   }
@@ -158,7 +162,8 @@ final class WasmSourceTest {
     assertThat(result.text()).contains(" exited with status 3 ");
     assertThat(result.log()).contains("new");
 
-    Path module = ((BuiltProgram.WebAssembly) WasmSource.C.build(node).simulation()).module();
+    Path module =
+        ((BuiltProgram.WebAssembly) WasmSource.C.build(node, cache()).simulation()).module();
     Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
     var behindLink = WasmProgram.load(module, 64, folder.resolve("cache"), link, false);
     assertThat(TestResult.of(behindLink, OPTIONS).log())
@@ -184,7 +189,8 @@ final class WasmSourceTest {
         }
         """;
     Path node = Files.writeString(folder.resolve("node.go"), source);
-    Path module = ((BuiltProgram.WebAssembly) WasmSource.GO.build(node).simulation()).module();
+    Path module =
+        ((BuiltProgram.WebAssembly) WasmSource.GO.build(node, cache()).simulation()).module();
     for (Path program : List.of(node, module)) {
       assertThat(TestResult.of(NamedPrograms.simulated(program), OPTIONS).text())
           .contains(" exited with status 3 ");
@@ -235,9 +241,13 @@ final class WasmSourceTest {
         .assertValid();
     Files.writeString(
         Files.createDirectory(project.resolve("src/bin")).resolve("other.rs"), "fn main() {}");
-    assertThat(WasmSource.RUST.build(project).simulation().toString())
+    assertThat(WasmSource.RUST.build(project, cache()).simulation().toString())
         .contains("release/node.wasm");
-    assertThat(WasmSource.RUST.build(project.resolve("src/bin/other.rs")).simulation().toString())
+    assertThat(
+            WasmSource.RUST
+                .build(project.resolve("src/bin/other.rs"), cache())
+                .simulation()
+                .toString())
         .contains("release/other.wasm");
 
     Files.delete(project.resolve("src/main.rs"));
@@ -260,10 +270,11 @@ final class WasmSourceTest {
     Path main = cargoPackage();
     Files.writeString(main.resolveSibling("lib.rs"), "pub use std::os::unix::net::UnixStream;");
 
-    assertThat(WasmSource.RUST.build(main).simulation().toString()).contains("main.wasm");
+    assertThat(WasmSource.RUST.build(main, cache()).simulation().toString()).contains("main.wasm");
 
     Files.writeString(main, "nonsense");
-    assertThatThrownBy(() -> WasmSource.RUST.build(main)).hasMessageContaining("cargo build");
+    assertThatThrownBy(() -> WasmSource.RUST.build(main, cache()))
+        .hasMessageContaining("cargo build");
   }
 
   @Test
