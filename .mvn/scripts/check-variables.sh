@@ -12,9 +12,9 @@ reject() {
   exit 2
 }
 
-# Usage: is_between TEXT MIN MAX. Further flags may follow the number, because make copies the value into a command.
+# Usage: is_between TEXT MIN MAX
 is_between() {
-  [ "${1%% -*}" -ge "$2" ] 2> /dev/null && [ "${1%% -*}" -le "$3" ]
+  [ "$1" -ge "$2" ] 2> /dev/null && [ "$1" -le "$3" ]
 }
 
 reject_module() {
@@ -32,20 +32,10 @@ for assignment; do
   value=${assignment#*=}
   [ -n "$value" ] || continue
   case $name in
-    DISK)
-      case $value in
-        1 | [Yy] | [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | [Oo][Nn]) ;;
-        *) reject "1 or unset" ;;
-      esac
-      ;;
-    TIME_LIMIT) is_between "$value" 1 $max_integer || reject "a positive integer (seconds)" ;;
+    DISK) [ "$value" = 1 ] || reject "1 or unset" ;;
+    TIME | TIME_LIMIT) is_between "$value" 1 $max_integer || reject "a positive integer (seconds)" ;;
     SEEDS) is_between "$value" 1 $max_integer || reject "a positive integer" ;;
     PORT) is_between "$value" 0 65535 || reject "an integer from 0 to 65535" ;;
-    TIME)
-      # The recipe computes with this value, so it may be an expression such as 5*60.
-      seconds=$(sh -c 'echo $(($1))' sh "$value" 2> /dev/null)
-      is_between "$seconds" 1 $max_integer || reject "a positive integer (seconds)"
-      ;;
     MODULE)
       case $value in
         *[:,]*) ;; # Maven checks its own selectors

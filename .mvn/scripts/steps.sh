@@ -1,5 +1,5 @@
 #!/bin/sh
-# Queries a module's program for its steps. Only the program knows them all, including former names and a reader's own steps.
+# Queries a module's program for its steps. Only the program knows them all, including a reader's own steps.
 #
 # Usage:  steps.sh default MODULE               prints the default step, if the program has steps
 #         steps.sh rejects MODULE OPTION...     prints something, if the default step rejects the options or their values
