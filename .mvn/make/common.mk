@@ -12,6 +12,9 @@ quoted = '$(subst ','\'',$(1))'
 shell-syntax := ' " ` ( ) & ; | < > \ $$
 word-of-shell = $(if $(strip $(foreach c,$(shell-syntax),$(findstring $(c),$(1))))$(word 2,$(1)),$(quoted),$(1))
 
+# Expands the tilde in a variable such as FILE=~/Node.java, which zsh, fish and dash pass on as it is.
+with-home = $(if $(filter ~/%,$(firstword $(1))),$(HOME)$(patsubst ~/%,/%,$(1)),$(1))
+
 # Breaks the lines of its input between words, but only for a terminal.
 wrap-prose = if [ -t 1 ] && command -v fmt > /dev/null; then fmt -w 80; else cat; fi
 

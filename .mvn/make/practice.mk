@@ -8,6 +8,7 @@ practice:
 # too, the bench only builds the node, and each scenario runs on that Maelstrom.
 FILE :=
 ifneq ($(FILE),)
+override FILE := $(call with-home,$(FILE))
 
 ifneq ($(STEP)$(DISK),)
 $(error STEP and DISK apply to our solutions, and cannot be combined with FILE)
@@ -26,7 +27,6 @@ endef
 else
 # One check covers all scenarios of a challenge, and their limits, so it replaces their recipes.
 maelstrom-test :=
-check-limits :=
 CHECKS := $(CHALLENGES:%=check-%)
 .PHONY: $(CHECKS)
 $(foreach s,$(SCENARIOS),$(eval $(s): check-$(call challenge-of,$(s))))

@@ -5,12 +5,22 @@
 # The test tool that runs a scenario, in order of preference: the program named by MAELSTROM, the downloaded Maelstrom,
 # Maelstrom on the PATH, and the bench. A scenario that simulates, kills or pauses nodes needs the bench, because Maelstrom's
 # releases cannot do that. A target that is not a scenario, such as all, needs the bench if any scenario does.
+override MAELSTROM := $(call with-home,$(MAELSTROM))
 INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maelstrom))
 argument-words = $(subst =, ,$(subst $(comma), ,$(tool-args)))
 needs-bench = $(filter --simulate kill pause,$(argument-words))$(if $(filter $@,$(SCENARIOS)),$(call has-disk,$@),$(DISK))
 HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
-on-bench = $(findstring $(notdir $(BENCH)),$(HARNESS))
+
+# An installed bench has another name, so its launcher identifies it.
+is-bench = $(shell head -n 200 "$$(command -v $(quoted))" 2> /dev/null | grep -a "^main_class='glomers.bench")
+on-bench = $(or $(findstring $(notdir $(BENCH)),$(HARNESS)),$(call is-bench,$(HARNESS)))
 HARNESS_NAME = $(if $(on-bench),the test bench,Maelstrom at $(HARNESS))
+
+# Maelstrom's script runs the `java` on the PATH. There may be none, or only the stub of macOS, which needs JAVA_HOME.
+ifneq ($(and $(JDK),$(MAELSTROM)$(INSTALLED_MAELSTROM)),)
+export PATH := $(PATH):$(JDK)/bin
+export JAVA_HOME := $(or $(JAVA_HOME),$(JDK))
+endif
 
 # Stops if the test tool is missing, or a program that the tool needs for the given flags.
 need-harness = @sh .mvn/scripts/need-programs.sh $(call quoted,$(HARNESS)) $(1)
@@ -64,15 +74,9 @@ arguments = $(strip $(test-flags) --bin $(3) $(tool-args) $(call after-dashes,$(
 # A scenario whose challenge has limits sets this variable.
 course-limits :=
 
-# The course's limits do not apply to a run in which nodes are killed. A variable such as eb-one.limits replaces them, which lets
-# CI ignore the latency on a busy machine.
-applicable-limits = $(and $(1),$(if $(call has-disk,$@),,$(or $($@.limits),$(1))))
-limit-flags = $(call applicable-limits,$(course-limits))
-
-# Fails if the run that a recipe has just saved exceeds the given limits. If it saved none, store/latest is still an earlier run.
-check-limits = $(if $(applicable-limits),@test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
-	printf '\n%s\n' "This verdict covers only correctness. The course also sets these limits:"; \
-	$(BENCH) limits store/latest $(applicable-limits); })
+# The course's limits apply neither to a run in which nodes are killed, nor to a sweep. A variable such as eb-one.limits replaces
+# them, which lets CI ignore the latency on a busy machine.
+limit-flags = $(and $(course-limits),$(if $(call has-disk,$@)$(filter --runs,$(argument-words)),,$(or $($@.limits),$(course-limits))))
 
 # These three functions run the test tool with the given arguments, and show its command.
 test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)
@@ -83,21 +87,16 @@ define test-with-limits
 @$(call test-without-limits,$(limit-flags) $(1))
 endef
 
-# Maelstrom has no limits, so the bench checks the saved run.
+# Maelstrom has no limits, so the bench checks the saved run. If Maelstrom saved none, store/latest is still an earlier run.
 define test-before-limits
-$(test-without-limits)
-$(call check-limits,$(course-limits))
-endef
-
-# With either tool, the limits apply only to a run that is saved in ./store. With these flags, the test may save none there.
-may-save-no-run = $(filter --runs --no-store --store,$(argument-words))
-test-applies-limits = $(if $(may-save-no-run),,$(on-bench))
-
-# The file target/latest remembers the run before this one.
-define run-test
 @readlink store/latest > target/latest || true
-$(if $(and $(limit-flags),$(test-applies-limits)),$(test-with-limits),$(test-before-limits))
+$(test-without-limits)
+@test "$$(readlink store/latest)" = "$$(cat target/latest)" || { \
+	printf '\n%s\n' "This verdict covers only correctness. The course also sets these limits:"; \
+	$(BENCH) limits store/latest $(limit-flags); }
 endef
+
+run-test = $(if $(limit-flags),$(if $(on-bench),$(test-with-limits),$(test-before-limits)),$(test-without-limits))
 
 # ---- One scenario
 

@@ -44,7 +44,7 @@ maelstrom:
 	@mkdir -p target
 	curl --fail --location --output target/maelstrom.tar.bz2 $(RELEASE_URL)
 	@echo '$(RELEASE_SHA256)  target/maelstrom.tar.bz2' | \
-		$(if $(call on-path,sha256sum),sha256sum,shasum --algorithm 256) --check - || \
+		$(if $(call on-path,sha256sum),sha256sum,shasum -a 256) -c - || \
 		{ echo "The download does not match the checksum of Maelstrom $(RELEASE), so it was not unpacked." >&2; exit 1; }
-	tar --extract --bzip2 --file target/maelstrom.tar.bz2
+	tar -xjf target/maelstrom.tar.bz2
 	@sh .mvn/scripts/need-programs.sh maelstrom/maelstrom || true

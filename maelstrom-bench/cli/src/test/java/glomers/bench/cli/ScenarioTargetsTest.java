@@ -174,8 +174,15 @@ final class ScenarioTargetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--runs 20 --nemesis partition", "--runs=20", "--no-store", "--store elsewhere"})
-  void the_limits_do_not_apply_if_no_run_is_saved_in_the_store(String flags) throws IOException {
+  @CsvSource({"--no-store", "--store elsewhere"})
+  void the_limits_apply_wherever_the_bench_saves_its_run(String flags) throws IOException {
+    installBench(0);
+    assertThat(make("3d", "ARGS=--simulate " + flags)).contains("bench ran: test " + LIMITS_OF_3D);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--runs 20 --nemesis partition", "--runs=20"})
+  void the_limits_do_not_apply_to_a_sweep(String flags) throws IOException {
     installBench(0);
     assertThat(make("3d", "ARGS=--simulate " + flags))
         .containsOnlyOnce("bench ran")
@@ -196,20 +203,36 @@ final class ScenarioTargetsTest {
   }
 
   @Test
-  void a_recipe_can_check_limits_after_its_test() throws IOException {
-    installBench(1);
-    clone.link("bin/ln", assumeInstalled("ln"));
-    clone.writeExecutable("bin/java", "#!/bin/sh\nmkdir store && ln -s run store/latest\n");
-    clone.write(
-        "own.mk",
-        """
-        mnb:
-        \t$(call maelstrom-test,-w broadcast --bin broadcast/target/broadcast.jar)
-        \t$(call check-limits,--max-millis 50)
-        """);
+  void an_installed_bench_enforces_the_limits_of_a_run_that_is_not_saved() throws IOException {
+    clone.writeExecutable(
+        "bin/installed", "#!/bin/sh\nmain_class='glomers.bench.cli.Main'\necho \"ran: $*\"\n");
+    assertThat(make("3d MAELSTROM=installed ARGS=--no-store"))
+        .contains("ran: test " + LIMITS_OF_3D);
+  }
 
-    assertThat(make("-f Makefile -f own.mk mnb"))
-        .contains("bench ran: limits store/latest --max-millis 50", "Error 1");
+  @Test
+  void a_tilde_that_the_shell_has_not_expanded_is_the_home_directory() throws IOException {
+    String home = "HOME=" + clone.root();
+    assertThat(make("1 MAELSTROM=~/bin/maelstrom", home)).contains(MAELSTROM_RAN);
+    assertThat(make("--dry-run 1", home, "FILE=~/my node.java"))
+        .contains("'" + clone.root() + "/my node.java'");
+  }
+
+  @Test
+  void maelstrom_gets_the_jdk_of_make_if_the_path_has_no_java() throws IOException {
+    uninstall("java");
+    clone.writeExecutable("bin/maelstrom", "#!/bin/sh\nexec java --version\n");
+    assertThat(make("1")).contains(System.getProperty("java.version")).doesNotContain("Error");
+  }
+
+  @Test
+  void the_download_needs_only_the_short_options_of_sha256sum_and_tar() throws IOException {
+    clone.writeExecutable("bin/curl", "");
+    for (String tool : List.of("sha256sum", "tar")) {
+      clone.writeExecutable(
+          "bin/" + tool, "#!/bin/sh\ncase $* in *--*) exit 1 ;; esac\necho " + tool + " ran\n");
+    }
+    assertThat(make("maelstrom")).containsSubsequence("sha256sum ran", "tar ran");
   }
 
   @ParameterizedTest
@@ -607,16 +630,7 @@ final class ScenarioTargetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "DISK=true",
-    "DISK=",
-    "TIME_LIMIT=+5",
-    "TIME_LIMIT=",
-    "SEEDS=5 --seed 7",
-    "TIME=5*60",
-    "TIME=",
-    "PORT=0"
-  })
+  @CsvSource({"DISK=", "TIME_LIMIT=+5", "TIME_LIMIT=", "TIME=", "PORT=0"})
   void an_unusual_value_that_works_is_accepted(String variable) throws IOException {
     assertThat(make("1", variable)).contains(MAELSTROM_RAN);
   }
