@@ -47,11 +47,6 @@
     <!-- The JDK that compiles and tests. The profile older-java selects another one than Maven's own. -->
     <jdk.home>${java.home}</jdk.home>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-    <!--
-      Jars are built right after compilation, so that `mvn test` and `mvn package` give the compiler the same class path.
-      Otherwise each command would recompile everything after the other.
-    -->
-    <jar.phase>process-classes</jar.phase>
 
     <!--
       The JVM options of an executable jar, and the input that trains its ahead-of-time cache. Nodes use only the C1
@@ -209,10 +204,14 @@
             </archive>
           </configuration>
           <executions>
+            <!--
+              Jars are built right after compilation, so that `mvn test` and `mvn package` give the compiler the same class path.
+              Otherwise each command would recompile everything after the other.
+            -->
             <execution>
               <?m2e ignore?>
               <id>default-jar</id>
-              <phase>${jar.phase}</phase>
+              <phase>process-classes</phase>
             </execution>
             <!-- A module that shares its test classes adds the goal test-jar to this execution. -->
             <execution>
@@ -400,16 +399,18 @@
           </java>
         </configuration>
       </plugin>
-      <!--
-        Maven keeps the copies of deleted resources, and ignores changed compiler options and a changed source that is older than
-        its class. No standard plugin notices all three, so this script discards the outdated output.
-      -->
+      <!-- This plugin is listed before the next, so that a module's test jar exists when its checksum is recorded. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+      </plugin>
+      <!-- Maven compares file times, keeps the copies of deleted resources, and ignores changed compiler options. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>remove-stale-output</id>
+            <id>discard-stale-output</id>
             <inherited>false</inherited>
             <phase>initialize</phase>
             <goals>
@@ -418,8 +419,26 @@
             <configuration>
               <executable>sh</executable>
               <arguments>
-                <argument>${project.basedir}/.mvn/scripts/remove-stale-output.sh</argument>
+                <argument>${maven.multiModuleProjectDirectory}/.mvn/scripts/module-output.sh</argument>
+                <argument>discard</argument>
+                <argument>${project.version}</argument>
                 <argument>${maven.compiler.failOnWarning}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <?m2e ignore?>
+            <id>record-checksums</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}/.mvn/scripts/module-output.sh</argument>
+                <argument>record</argument>
+                <argument>${project.version}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -14,61 +14,24 @@ valid-variables:
 need-jdk: valid-variables
 	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
-# A scenario depends on these stamps: files whose time is the start of the last successful build of the bench and of a module.
-built = target/built-bench target/built-$(1)
-BUILT_MODULES := $(MODULES:%=target/built-%)
+# A scenario needs the bench and its module's program. A reader's FILE replaces that program.
+built = target/built-$(if $(FILE),bench,$(1))
+BUILT := $(addprefix target/built-,bench $(MODULES))
+.PHONY: $(BUILT)
 
-# Runs Maven with the given arguments, and then writes the given stamps. Prints only Maven's progress, its errors and the
-# compiler's warnings. After an interruption, target/interrupted makes remove-stale-output.sh discard incomplete output.
-define build-with
-@mkdir -p target && rm -f $(2) && touch $(2:%=%.start)
-@trap 'touch target/interrupted; exit 130' HUP INT TERM; $(MVN) $(1) 2>&1 | sh .mvn/scripts/maven-progress.sh
-@for stamp in $(2); do touch -r $$stamp.start $$stamp; done
-endef
+CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(foreach dir,maelstrom-core maelstrom-core/codecs,$(dir)/pom.xml $(dir)/src/main)
+# The playground includes the lessons. The pattern leaves out the module web.
+BENCH_SOURCES := maelstrom-bench/pom.xml $(addprefix maelstrom-bench/[!w]*/,pom.xml src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
 
-# The shell expands these patterns, because the wildcard function of make 3.81 crashes on them with a recent glibc.
-sources-in = $(1)/pom.xml $(1)/src $(1)/*/pom.xml $(1)/*/src
-CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
-# The playground includes the lessons.
-BENCH_SOURCES := $(CORE_SOURCES) $(call sources-in,maelstrom-bench) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
-sources-of = $(CORE_SOURCES) $(call sources-in,$(1))
+always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)
+environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES MVN,$(name)=$(call quoted,$($(name))))
+build-programs = @$(always-make) $(environment) WRAP_PROSE=$(call quoted,$(wrap-prose)) sh .mvn/scripts/build.sh $(1)
 
-# Lists the given paths and their contents, except for tests and the website, optionally filtered by an expression of find.
-# Directories are listed too, because deleting a file changes only its directory.
-find-in = $(shell find -L $(1) \( -path '*/src/test' -o -path 'maelstrom-bench/web/*' \) -prune -o $(2) -print 2> /dev/null)
+$(BUILT): target/built-%: need-jdk
+	$(call build-programs,bench $(filter-out bench,$*))
 
-# These functions take a stamp, its jar and its sources, and detect what make's comparison of modification times cannot.
-#
-#   has-jar       The jar was written after the build's start. It is complete only once it is executable.
-#   is-copy       The whole checkout was copied after the build, which gave every file a new status change time (ctime).
-#   has-changes   A source has changed since the build's start. Only the ctime reveals a restored backup.
-#                 In a copy, only modification times are compared.
-has-jar = $(call find-in,$(2),-perm -u+x -newer $(1).start)
-is-copy = $(call find-in,$(1).start,-cnewer $(2))
-has-changes = $(call find-in,$(3),$(if $(is-copy),-newer,-cnewer) $(1).start)
-delete-if-outdated = $(and $(wildcard $(1)),$(if $(has-jar),$(has-changes),no jar),$(shell rm -f $(1)))
-$(foreach stamp,target/built target/built-bench,$(call delete-if-outdated,$(stamp),$(BENCH),$(BENCH_SOURCES)))
-$(foreach m,$(MODULES),$(call delete-if-outdated,target/built-$(m),$(call jar-of,$(m)),$(call sources-of,$(m))))
-
-target/built target/built-bench: $(call find-in,$(BENCH_SOURCES))
-$(foreach m,$(MODULES),$(eval target/built-$(m): $$(call find-in,$(call sources-of,$(m)))))
-
-# Only this complete build trains the bench's ahead-of-time cache, so it runs again if another build replaced the bench's jar.
-# Its own stamp must therefore be newer than that jar.
-target/built: $(wildcard $(BENCH)) | need-jdk
-	@echo "Building all programs. This takes about a minute, or up to three minutes the first time." | $(wrap-prose)
-	$(call build-with,package -DskipTests,$@ target/built-bench $(BUILT_MODULES))
-	@touch $@
-
-target/built-bench: | need-jdk
-	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time." | $(wrap-prose)
-	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make,$@)
-
-$(BUILT_MODULES): target/built-%: | need-jdk
-	@echo "Building $*."
-	$(call build-with,package -Dmaven.test.skip --projects $* --also-make,$@)
-
-build: target/built $(BUILT_MODULES)
+build: need-jdk
+	$(call build-programs,all $(MODULES))
 
 PREFIX ?= $(HOME)/.local
 install: build
@@ -128,8 +91,10 @@ SITE := maelstrom-bench/web/target/site
 site: need-jdk
 	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
+	@rm -rf $(SITE)
 	$(MVN) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 
 clean:
-	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa
+	rm -rf target $(MODULES:%=%/target) maelstrom-core/target maelstrom-bench/target maelstrom-core/*/target \
+		maelstrom-bench/*/target .mvn/javac.jsa

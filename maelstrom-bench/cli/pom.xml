@@ -30,8 +30,6 @@
     <tests.perCore>3</tests.perCore>
     <program.training>none</program.training>
     <program.training.jvmOptions/>
-    <!-- No module depends on this one, and its jar includes a license that is unpacked only for packaging. -->
-    <jar.phase>package</jar.phase>
     <skippedTests.phase>post-integration-test</skippedTests.phase>
     <sbom.phase>none</sbom.phase>
   </properties>
@@ -153,8 +151,9 @@
         <version>3.11.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>licence-of-asm</id>
-            <phase>prepare-package</phase>
+            <phase>generate-resources</phase>
             <goals>
               <goal>unpack</goal>
             </goals>

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class BuildScriptsTest {
 
+  private static final String SCRIPT = "scripts/module-output.sh";
+  private static final List<String> MODULES = List.of("echo", "maelstrom-bench/cli");
+  private static final String ECHO_CLASS = "echo/target/classes/Node.class";
+  private static final List<String> OUTPUTS =
+      List.of(
+          ECHO_CLASS,
+          "echo/target/echo-1.jar",
+          "echo/target/test-classes/NodeTest.class",
+          "maelstrom-bench/target/classes/Node.class",
+          "maelstrom-bench/target/test-classes/NodeTest.class");
+
   @TempDir private Path root;
 
   private Path write(String name, String text) throws IOException {
@@ -26,104 +37,117 @@ class BuildScriptsTest {
     return Files.writeString(root.resolve(name), text);
   }
 
-  private String run(String script, String argument) throws Exception {
-    String path = Path.of("../.mvn", script).toAbsolutePath().toString();
-    var builder = new ProcessBuilder("sh", path, argument);
+  private String run(String directory, String script, String... arguments) throws Exception {
+    var builder = new ProcessBuilder("sh", Path.of("../.mvn", script).toAbsolutePath().toString());
+    builder.command().addAll(List.of(arguments));
     builder.environment().put("JAVA_HOME", root.resolve("my jdk").toString());
-    Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();
+    Process process =
+        builder.directory(root.resolve(directory).toFile()).redirectErrorStream(true).start();
     String output = process.inputReader().readAllAsString();
     assertThat(process.waitFor()).as(output).isZero();
     return output;
   }
 
-  private boolean keepsOutput() throws Exception {
-    return keepsOutput(false);
-  }
-
-  private boolean keepsOutput(boolean failsOnWarning) throws Exception {
-    Path copy = write("maelstrom-bench/target/classes/old.txt", "");
-    run("scripts/remove-stale-output.sh", String.valueOf(failsOnWarning));
-    return Files.exists(copy);
-  }
-
-  @Test
-  void output_is_discarded_only_if_it_may_contain_a_stale_file() throws Exception {
-    write("pom.xml", "");
+  @BeforeEach
+  void buildWorkspace() throws Exception {
+    write(".mvn/maven.config", "");
+    write("pom.xml", "<module>echo</module>\n<module>maelstrom-bench</module>\n");
     write("maelstrom-bench/pom.xml", "");
-    write("maelstrom-bench/cli/pom.xml", "");
-    Path resource = write("maelstrom-bench/cli/src/main/resources/old.txt", "");
-    assertThat(keepsOutput()).as("built by an earlier release").isFalse();
-
-    Files.writeString(resource, "edited");
-    write("maelstrom-bench/cli/src/main/resources/new.txt", "");
-    assertThat(keepsOutput()).as("after an edit and an addition").isTrue();
-
-    Files.delete(resource);
-    assertThat(keepsOutput()).as("after a deletion").isFalse();
-
-    write("maelstrom-bench/cli/pom.xml", "edited");
-    assertThat(keepsOutput()).as("after a change of a POM").isFalse();
-
-    assertThat(keepsOutput(true)).as("when warnings become fatal").isFalse();
-    assertThat(keepsOutput(true)).as("while warnings stay fatal").isTrue();
-    assertThat(keepsOutput(false)).as("when warnings are allowed again").isTrue();
-  }
-
-  /** Runs the script for the first time, in a workspace with two modules. */
-  private void startBuild() throws Exception {
-    for (String module : List.of(".", "echo", "maelstrom-bench", "maelstrom-bench/cli")) {
+    for (String module : MODULES) {
       write(module + "/pom.xml", "");
+      write(module + "/src/main/java/Node.java", "");
+      write(module + "/src/main/resources/old.txt", "");
+      write(module + "/src/test/java/NodeTest.java", "");
     }
-    run("scripts/remove-stale-output.sh", "false");
+    build(/* isStrict= */ false);
   }
 
-  /** Writes a file at a later time than the build's start, however coarse the clock is. */
-  private Path writeLater(String name) throws IOException {
-    FileTime start = Files.getLastModifiedTime(root.resolve("target/build-inputs.txt"));
-    while (Files.getLastModifiedTime(write(name, "")).compareTo(start) <= 0) {
-      Thread.onSpinWait();
+  /** Runs Maven's first step, and returns the outputs that it has discarded. */
+  private List<String> discard(boolean isStrict) throws Exception {
+    run("", SCRIPT, "discard", "1", String.valueOf(isStrict));
+    return OUTPUTS.stream().filter(output -> Files.notExists(root.resolve(output))).toList();
+  }
+
+  private void compile() throws Exception {
+    for (String output : OUTPUTS) {
+      write(output, "compiled");
     }
-    return root.resolve(name);
+    for (String module : List.of(".", "echo", "maelstrom-bench", "maelstrom-bench/cli")) {
+      run(module, SCRIPT, "record", "1");
+    }
+  }
+
+  private List<String> build(boolean isStrict) throws Exception {
+    List<String> discarded = discard(isStrict);
+    compile();
+    return discarded;
   }
 
   @ParameterizedTest
   @CsvSource({
-    "echo/src/main, echo/target/classes",
-    "echo/src/test, echo/target/test-classes",
-    "maelstrom-bench/cli/src/main, maelstrom-bench/target/classes"
+    "echo/src/main/java/Node.java, echo/target/(classes.*|echo-1.jar)",
+    "echo/src/main/java/Added.java, echo/target/(classes.*|echo-1.jar)",
+    "echo/target/classes/Node.class, echo/target/(classes.*|echo-1.jar)",
+    "echo/target/echo-1.jar, echo/target/(classes.*|echo-1.jar)",
+    "echo/src/test/java/NodeTest.java, echo/target/test-classes.*",
+    "echo/pom.xml, echo.*",
+    "maelstrom-bench/cli/src/main/java/Node.java, maelstrom-bench/target/classes.*",
+    "maelstrom-bench/pom.xml, maelstrom-bench.*",
+    "echo/src/main/java/.Node.java.swp, none"
   })
-  void a_source_that_is_older_than_its_class_discards_only_the_classes_of_its_source_folder(
-      String sources, String discarded) throws Exception {
-    write(sources + "/java/Node.java", "");
-    startBuild();
-    List<Path> outputs = new ArrayList<>();
-    for (String module : List.of("echo", "maelstrom-bench")) {
-      outputs.add(write(module + "/target/classes/Node.class", ""));
-      outputs.add(write(module + "/target/test-classes/Node.class", ""));
-    }
+  void a_changed_file_discards_only_the_output_that_it_belongs_to(String file, String discarded)
+      throws Exception {
+    Files.setLastModifiedTime(write(file, "changed"), FileTime.fromMillis(0));
 
-    Files.setLastModifiedTime(writeLater(sources + "/java/Node.java"), FileTime.fromMillis(0));
-    run("scripts/remove-stale-output.sh", "false");
-
-    assertThat(outputs)
-        .filteredOn(Files::notExists)
-        .containsExactly(root.resolve(discarded + "/Node.class"));
+    assertThat(discard(false))
+        .isEqualTo(OUTPUTS.stream().filter(output -> output.matches(discarded)).toList());
   }
 
   @Test
-  void an_interruption_discards_only_the_classes_of_the_modules_that_were_being_built()
-      throws Exception {
-    startBuild();
-    Path incomplete = write("echo/target/classes/old.txt", "");
-    Path site = write("echo/target/site/index.html", "");
-    writeLater("echo/target/echo-1.jar");
-    Path marker = write("target/interrupted", "");
+  void a_deleted_resource_discards_its_copy() throws Exception {
+    Files.delete(root.resolve("echo/src/main/resources/old.txt"));
 
-    assertThat(keepsOutput()).as("of another module").isTrue();
+    assertThat(discard(false)).contains(ECHO_CLASS);
+  }
 
-    assertThat(incomplete).doesNotExist();
-    assertThat(marker).doesNotExist();
-    assertThat(site).exists();
+  @Test
+  void the_classes_that_an_ide_writes_after_a_failed_build_are_discarded() throws Exception {
+    write("echo/src/main/java/Node.java", "error");
+    discard(false);
+    write(ECHO_CLASS, "compiled");
+
+    assertThat(discard(false)).contains(ECHO_CLASS);
+  }
+
+  @Test
+  void an_edit_that_is_undone_during_a_build_discards_the_output_next_time() throws Exception {
+    discard(false);
+    FileTime start = Files.getLastModifiedTime(root.resolve("echo/target/main.cksum.start"));
+    Path source = root.resolve("echo/src/main/java/Node.java");
+    while (Files.getLastModifiedTime(Files.writeString(source, "")).compareTo(start) <= 0) {
+      Thread.onSpinWait(); // the file system's clock may be coarse
+    }
+    compile();
+
+    assertThat(discard(false)).contains(ECHO_CLASS);
+  }
+
+  @Test
+  void a_strict_build_compiles_the_output_of_any_other_build_again() throws Exception {
+    assertThat(build(true)).as("when warnings become fatal").isEqualTo(OUTPUTS);
+    assertThat(build(true)).as("while warnings stay fatal").isEmpty();
+    assertThat(build(false)).as("when warnings are allowed again").isEmpty();
+  }
+
+  @Test
+  void a_readers_own_maven_project_keeps_its_output() throws Exception {
+    write("mine/pom.xml", "");
+    write("mine/src/main/java/Node.java", "");
+    Path compiled = write("mine/target/classes/Node.class", "");
+
+    discard(true);
+
+    assertThat(compiled).exists();
   }
 
   @ParameterizedTest
@@ -135,6 +159,6 @@ class BuildScriptsTest {
       assertThat(stub.toFile().setExecutable(true)).isTrue();
     }
 
-    assertThat(run("bin/" + program, "two words")).isEqualTo(program + " received two words\n");
+    assertThat(run("", "bin/" + program, "two words")).isEqualTo(program + " received two words\n");
   }
 }

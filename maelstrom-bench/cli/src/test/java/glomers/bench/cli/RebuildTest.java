@@ -9,10 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,9 +32,10 @@ final class RebuildTest {
   private static final String TICK =
       "touch tick tock; until [ -n \"$(find tock -newer tick)\" ]; do touch tock; done\n";
 
-  /** Copies the sources into the jars as comments, and then runs the script during-build once. */
+  /** Copies the sources into the jars as comments. Runs each of the two hooks only once. */
   private static final String MAVEN =
       """
+      [ ! -e before-build ] || { mv before-build hook && . ./hook; }
       case $* in
         *maelstrom-bench/cli*) modules=maelstrom-bench ;;
         *--projects*) modules=$(echo "$*" | sed 's/.*--projects //; s/ .*//') ;;
@@ -48,6 +46,7 @@ final class RebuildTest {
         mkdir -p $module/target
         { echo '#!/bin/sh'; find maelstrom-core $module -name Node.java -exec sed 's/^/# /' {} +; } > $jar
         chmod +x $jar
+        case $* in *-DskipTests*) touch $module/target/$module.aot ;; *) rm -f $module/target/$module.aot ;; esac
       done
       [ ! -e during-build ] || { mv during-build hook && . ./hook; }
       echo '[WARNING] Node.java:[1,1] redundant cast'
@@ -59,9 +58,7 @@ final class RebuildTest {
   @BeforeEach
   void createClone(@TempDir Path directory) throws IOException {
     clone = StubbedClone.in(directory);
-    for (String tool : List.of("chmod", "mv")) {
-      clone.link("bin/" + tool, assumeInstalled(tool));
-    }
+    clone.link("bin/mv", assumeInstalled("mv"));
     clone.writeExecutable("bin/mvn", "#!/bin/sh\n" + TICK + MAVEN);
     for (String source : List.of(SOLUTION, CORE_SOURCE, BENCH_SOURCE)) {
       clone.write(source, "old\n");
@@ -91,24 +88,84 @@ final class RebuildTest {
   }
 
   private void assertMakeBuildsOnce(Edit edit, String text) throws IOException {
+    String output = assertMakeBuilds(edit, text);
+    assertThat(output.lines().filter(line -> line.startsWith("Building"))).doesNotHaveDuplicates();
+  }
+
+  private String assertMakeBuilds(Edit edit, String text) throws IOException {
     String output = make(edit.target);
     assertThat(output).doesNotContain("Error");
-    assertThat(output.lines().filter(line -> line.startsWith("Building"))).doesNotHaveDuplicates();
     for (String jar : edit.jars) {
       assertThat(clone.root().resolve(jar)).content().contains(text);
     }
     assertThat(make(edit.target)).doesNotContain("Building");
+    return output;
   }
 
   @ParameterizedTest
   @MethodSource("edits")
-  void a_file_that_is_saved_during_a_build_is_built_next_time(Edit edit) throws IOException {
+  void a_file_that_is_saved_during_a_build_is_built_by_the_same_command(Edit edit)
+      throws IOException {
     make(edit.target);
     run("echo first > " + edit.source);
     clone.write("during-build", TICK + "echo second > " + edit.source + "\n" + TICK);
-    make(edit.target);
 
-    assertMakeBuildsOnce(edit, "second");
+    assertMakeBuilds(edit, "second");
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void an_edit_that_is_undone_during_a_build_is_not_kept(Edit edit) throws IOException {
+    clone.link("bin/cp", assumeInstalled("cp"));
+    make(edit.target);
+    run("echo first > " + edit.source + "; cp -p " + edit.source + " backup");
+    clone.write("before-build", "echo experiment > " + edit.source);
+    clone.write("during-build", "cp -p backup " + edit.source);
+
+    assertMakeBuilds(edit, "first");
+  }
+
+  @Test
+  void a_file_that_is_saved_while_a_solution_is_built_also_rebuilds_the_bench() throws IOException {
+    make("3b");
+    run("echo first > " + SOLUTION);
+    clone.write("during-build", "echo second > " + CORE_SOURCE);
+
+    assertMakeBuilds(new Edit("3b", CORE_SOURCE, List.of(JAR, BENCH)), "second");
+  }
+
+  @Test
+  void sources_that_keep_changing_end_in_a_message() throws IOException {
+    clone.write("during-build", "echo more >> " + CORE_SOURCE + "; cat hook > during-build");
+
+    assertThat(make("3b"))
+        .contains("The sources changed during each of three builds", "Error")
+        .doesNotContain(MAELSTROM_RAN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b", "build"})
+  void a_new_time_and_the_files_of_an_editor_start_no_build(String target) throws IOException {
+    make(target);
+    run("touch " + SOLUTION + " " + JAR + " " + SOLUTION + "~ broadcast/src/main/.Node.java.swp");
+
+    assertThat(make(target)).doesNotContain("Building");
+  }
+
+  @Test
+  void a_readers_file_needs_only_the_bench() throws IOException {
+    assertThat(make("3b FILE=My.java")).containsOnlyOnce("Building").contains("Building the bench");
+  }
+
+  @Test
+  void clean_deletes_only_the_output_of_our_modules() throws IOException {
+    make("build");
+    Path readers = clone.write("my-rust/target/node", "");
+
+    make("clean");
+
+    assertThat(clone.files()).noneMatch(file -> file.matches("(?!my-rust/)(.*/)?target/.*"));
+    assertThat(readers).exists();
   }
 
   @ParameterizedTest
@@ -155,14 +212,11 @@ final class RebuildTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"exit, false", "kill $PPID; exit, true"})
-  void only_an_interrupted_build_marks_its_output_as_incomplete(String end, boolean isMarked)
-      throws IOException {
+  @CsvSource({"exit", "kill $PPID; exit"})
+  void a_failed_or_interrupted_build_runs_no_test_and_is_repeated(String end) throws IOException {
     clone.write("during-build", end);
 
     assertThat(make("3b")).contains("Error").doesNotContain(MAELSTROM_RAN);
-
-    assertThat(Files.exists(clone.root().resolve("target/interrupted"))).isEqualTo(isMarked);
     assertThat(make("3b")).containsSubsequence("Building the bench", MAELSTROM_RAN);
   }
 
@@ -183,9 +237,7 @@ final class RebuildTest {
   @Test
   void the_complete_build_is_repeated_after_another_build_of_the_bench() throws IOException {
     make("build");
-    // The make of macOS compares whole seconds.
-    Instant later = Instant.now().plusSeconds(2);
-    Files.setLastModifiedTime(clone.root().resolve(BENCH), FileTime.from(later));
+    make("--always-make 3b");
     assertThat(make("build")).containsOnlyOnce("Building").contains("Building all programs");
   }
 
@@ -197,6 +249,7 @@ final class RebuildTest {
     assertThat(make("build 3b")).doesNotContain("Building");
 
     run("echo new > " + SOLUTION);
+    run("touch -t 200001010000 " + SOLUTION);
     assertThat(make("build 3b")).containsOnlyOnce("Building").contains("Building broadcast.");
   }
 
@@ -214,7 +267,8 @@ final class RebuildTest {
     make(target);
     assertThat(make(target)).doesNotContain("Building");
 
-    String output = make("--what-if " + SOLUTION + " " + target);
+    run("echo new > " + SOLUTION);
+    String output = make(target);
 
     assertThat(output)
         .containsOnlyOnce("Building")

@@ -17,6 +17,20 @@ final class StubbedClone {
   static final String BENCH = "maelstrom-bench/target/maelstrom-bench.jar";
   static final String MAELSTROM_RAN = "Maelstrom ran";
 
+  private static final String TOOLS =
+      "sh awk cat chmod cksum date echo find grep head ls mkdir printf readlink rm sed sort touch tr";
+
+  /** Creates the programs that a test has not installed. */
+  private static final String MAVEN =
+      """
+      #!/bin/sh
+      for module in maelstrom-bench $MODULES; do
+        jar=$module/target/$module.jar
+        [ -e $jar ] || { mkdir -p $module/target && touch $jar && chmod +x $jar; }
+      done
+      echo BUILD SUCCESS
+      """;
+
   private StubbedClone() {}
 
   static Repository in(Path directory) throws IOException {
@@ -33,16 +47,13 @@ final class StubbedClone {
     }
     Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
     clone.write(SOLUTION, "");
-    for (String tool :
-        "sh awk cat date echo find grep head mkdir printf readlink rm sed touch tr".split(" ")) {
+    for (String tool : TOOLS.split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
     }
     for (String program : List.of("git", "gnuplot", "dot")) {
       clone.writeExecutable("bin/" + program, "");
     }
-    clone.writeExecutable(
-        "bin/mvn",
-        "#!/bin/sh\necho '[WARNING] Node.java:[1,1] redundant cast'\necho BUILD SUCCESS\n");
+    clone.writeExecutable("bin/mvn", MAVEN);
     clone.writeExecutable("bin/java", "#!/bin/sh\necho " + MAELSTROM_RAN + "\n");
     clone.writeExecutable("bin/maelstrom", "#!/bin/sh\nexec java -jar maelstrom.jar\n");
     return clone;
