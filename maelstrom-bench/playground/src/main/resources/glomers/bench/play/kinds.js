@@ -84,8 +84,8 @@ const LOG = {
       ? `${asking.message.src} is running for leader, and needs the votes of ${Math.floor(view.nodes.length / 2) + 1} of ${view.nodes.length} nodes.`
       : undefined;
   },
-  /** Returns the timestamps and commands of an update. Stored runs of earlier releases have `commands`. */
-  stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? body.commands?.map(({ time, command }) => [time, command]) ?? [],
+  /** Returns the timestamps and commands of an update. */
+  stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? [],
   /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
   holds(view, name) {
     const shown = new Map(readAt(view, name)?.msgs?.[view.logKey] ?? []);

@@ -8,9 +8,6 @@ const AUTOPLAY_PAUSE_MILLIS = 700;
 /** Each move replays the whole run, so autoplay stops before a run without an end gets slow. */
 const MAX_AUTOPLAY_MOVES = 40;
 
-/** Solutions whose former names occur in released links. */
-const RENAMED_STEPS = { "g-counter/deltas": "quiescent" };
-
 /** What can happen to a cluster, and the name of that in the table of steps. */
 const HARMS = { ALL: "no faults", LOSE: "lost messages", TWICE: "duplicates", CUT: "partitions", KILL: "crashes" };
 
@@ -322,8 +319,8 @@ async function openLink(address) {
     return "This link is damaged; part of it may be missing. The page shows a new run instead.";
   }
   const { question, future } = link;
-  const step = RENAMED_STEPS[`${question.program}/${question.step}`] ?? question.step;
-  if (!(await run.open(Address.of({ ...question, step }, future)))) {
+  const { step } = question;
+  if (!(await run.open(address))) {
     const reason = cluster.verdict.textContent;
     await openDefault();
     return `This link cannot be opened. ${reason} The page shows a new run instead.`;
