@@ -106,8 +106,8 @@ class Messages {
     return element(
       "div",
       { class: "controls" },
-      button("◀ earlier", () => this.move(-this.shown)),
-      button("later ▶", () => this.move(this.shown)),
+      button("◀ earlier", () => this.moveTo(this.previousFirst())),
+      button("later ▶", () => this.next < this.found.length && this.moveTo(this.next)),
       button(`back to ${target}${Format.moment(this.run.focusNanos)}`, () => this.goTo(this.run.focusNanos)),
     );
   }
@@ -217,9 +217,19 @@ class Messages {
     return body.includes(query) || line().includes(query);
   }
 
-  /** Goes so many events on, or back. */
-  move(count) {
-    this.first = Math.max(0, Math.min(this.found.length - 1, this.first + count));
+  /** Returns the start of the earliest page that reaches the current one. Pages differ in their number of events, because messages share lines. */
+  previousFirst() {
+    let [low, high] = [0, this.first];
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      [low, high] = this.page(middle).next < this.first ? [middle + 1, high] : [low, middle];
+    }
+    return low;
+  }
+
+  /** Shows the page that starts with an event. */
+  moveTo(first) {
+    this.first = first;
     this.draw();
     this.wantedNanos = this.fromNanos;
     this.context = 0;
@@ -227,18 +237,26 @@ class Messages {
 
   // -------------------------------------------------------------------------------------------------- drawing
 
-  draw() {
+  /** Returns the lines of the page that starts with an event, and the index of the first event that does not fit. */
+  page(first) {
     const lines = [];
-    let next = this.first;
-    for (; next < this.found.length && lines.length < Messages.LINES; next++) {
+    for (let next = first; next < this.found.length; next++) {
       const event = this.found[next];
       if (event.kind === "server" || event.kind === "client") {
         this.add(event.item, lines);
       } else {
         lines.push(this.line(event));
       }
+      if (lines.length > Messages.LINES) {
+        return { lines: lines.slice(0, -1), next };
+      }
     }
-    this.shown = Math.max(1, next - this.first);
+    return { lines, next: this.found.length };
+  }
+
+  draw() {
+    const { lines, next } = this.page(this.first);
+    this.next = next;
     this.fromNanos = this.found[this.first]?.nanos ?? this.fromNanos;
     this.toNanos = this.found[next - 1]?.nanos ?? this.fromNanos;
     markFocus(lines, this.markedNanos, this.run.results["onset-message"]);
