@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -459,6 +460,27 @@ final class PageInBrowserTest {
     assertThat(searched("value:1234")).isNotEqualTo(before);
     assertThat(searched("no such text")).contains("No event matches");
     assertThat(searched("")).isEqualTo(before);
+  }
+
+  @Test
+  void earlier_shows_the_same_pages_as_later_although_their_event_counts_differ()
+      throws IOException, InterruptedException {
+    onDesktop();
+    open(Pages.withGrowingFanOut(directory));
+    String turn =
+        """
+        [...document.querySelectorAll('#messages button')].find(b => b.innerText.includes('%s')).click(),
+        document.querySelector('#messages [role=status]').innerText
+        """;
+    var pages = new ArrayDeque<String>();
+    for (int page = 0; page < 3; page++) {
+      pages.push(evaluate(turn.formatted(page == 0 ? "earlier" : "later")).asString());
+    }
+    assertThat(pages.getLast()).contains("showing 1 to 40.");
+    assertThat(pages.pop()).contains("showing 121 to 240.");
+    for (String page : pages) {
+      assertThat(evaluate(turn.formatted("earlier")).asString()).isEqualTo(page);
+    }
   }
 
   private static StoredRun withLogs(StoredRun run, LogLine... lines) {

@@ -273,6 +273,21 @@ final class Pages {
     return run(folder, "large", nodeCount, operations, List.of(), messages, List.of(), List.of());
   }
 
+  /** Returns a run in which n0 sends 40 values each to one peer, to two peers, and to three. */
+  static StoredRun withGrowingFanOut(Path folder) throws IOException {
+    List<TracedMessage> messages = new ArrayList<>();
+    for (int value = 0; value < 120; value++) {
+      String json = "{\"body\":{\"type\":\"forward\",\"value\":" + value + "}}";
+      long sent = value * MILLI;
+      for (int peer = 1; peer <= 1 + value / 40; peer++) {
+        messages.add(
+            new TracedMessage(
+                messages.size(), "n0", "n" + peer, sent, Fate.DELIVERED, sent + 1, false, json));
+      }
+    }
+    return run(folder, "fan-out", 4, List.of(), List.of(), messages, List.of(), List.of());
+  }
+
   /**
    * Returns a run in which three clients write a register, and the last operation reads a value
    * that was never written.
