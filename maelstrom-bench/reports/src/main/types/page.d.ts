@@ -78,8 +78,13 @@ interface View {
   hasDisk: boolean;
   choices: Choice[];
   done: { nanos: number }[];
+  /** The latest messages, how many earlier ones are left out, and how many of all are in flight. See `ShownMessages.java`. */
   sent: Sent[];
+  omittedCount: number;
+  flyingCount: number;
+  services: Record<string, string[] | undefined>;
   asked: Operation[];
+  asks: Invocation[];
   ends: Record<string, string>;
   sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
   verdict: { kind: string; reason: string; cause: string; kinds: string[] };
@@ -155,11 +160,13 @@ declare class Timeline {
 declare function listed(names: string[]): string;
 declare function bodyOf(sent: Sent): Record<string, any>;
 declare function nowOf(view: View): number;
+declare function isComplete(view: View, operation: Operation): boolean;
 
 // cluster.js
 declare const BROKEN: string[];
 declare const isCalm: MediaQueryList;
-declare function redraw(box: HTMLElement, children: Child[]): void;
+declare function keyOf(control: HTMLElement): string;
+declare function redraw(box: HTMLElement, children: Child[], fallbacks?: string[]): void;
 declare const Address: {
   of(run: object, future?: Choice[]): string;
   ofChoice(choice: Partial<Choice>): string;
@@ -169,15 +176,17 @@ declare class Run {
   static isFlying(sent: Sent, view: View): boolean;
   view: View;
   future: Choice[];
-  isBusy: boolean;
-  kind: { asked(request: Invocation): string; reason(text: string): string };
+  readonly isBusy: boolean;
+  kind: { asked(request: Invocation): string; reason(text: string): string; holds(view: View, node: string): { isDone: boolean } };
   go(choices: Choice[], future?: Choice[], more?: object): Promise<boolean>;
-  goTo(count: number): Promise<boolean> | false;
+  goTo(count: number): Promise<boolean>;
+  interrupt(): void;
   reset(): void;
 }
 declare class Cluster {
   constructor(figure: HTMLElement, options?: { drawn?: () => void });
   run: Run;
+  changed(view: View): Promise<void>;
   more: () => Child[];
   reservations: () => string[];
   networkButtons(): HTMLElement[];

@@ -66,7 +66,7 @@ final class ReadmeAnimationTest {
       browser.emulate(1080, 640, false, false);
       browser.open(command.play(directory, program, "-w", "broadcast"));
       animation.add(browser, 120);
-      command.after(browser, "run.next()");
+      command.after(browser, "run.forward()");
       animation.add(browser, 150);
       assertThat(command.after(browser, "document.querySelectorAll('.lose')[1].click()"))
           .isEqualTo("bad");
@@ -92,8 +92,8 @@ final class ReadmeAnimationTest {
           .isEqualTo("good");
       animation.add(browser, 250);
       browser.repeatUntil(
-          () -> browser.evaluate("run.next === undefined").asBoolean(),
-          () -> command.after(browser, "run.next()"));
+          () -> browser.evaluate("run.upcoming === undefined").asBoolean(),
+          () -> command.after(browser, "run.forward()"));
       animation.add(browser, 350);
     } finally {
       command.stop();

@@ -140,18 +140,27 @@ final class Game {
     return beginning.arguments();
   }
 
+  /** Returns the state after some choices, starting from the longest prefix that is known. */
   GameState after(List<Choice> choices) {
+    int count = choices.size();
     GameState moment = known.get(choices);
-    if (moment == null) {
-      moment =
-          choices.isEmpty()
-              ? moment(beginning, Set.of(), Set.of())
-              : next(after(choices.subList(0, choices.size() - 1)), choices.getLast());
-      if (known.size() >= MAX_KNOWN) {
-        known.clear();
-      }
-      known.put(List.copyOf(choices), moment);
+    while (moment == null && count > 0) {
+      moment = known.get(choices.subList(0, --count));
     }
+    if (moment == null) {
+      moment = remember(List.of(), moment(beginning, Set.of(), Set.of()));
+    }
+    for (; count < choices.size(); count++) {
+      moment = remember(choices.subList(0, count + 1), next(moment, choices.get(count)));
+    }
+    return moment;
+  }
+
+  private GameState remember(List<Choice> choices, GameState moment) {
+    if (known.size() >= MAX_KNOWN) {
+      known.clear();
+    }
+    known.put(List.copyOf(choices), moment);
     return moment;
   }
 

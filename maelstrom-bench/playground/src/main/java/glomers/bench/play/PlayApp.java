@@ -70,11 +70,12 @@ public final class PlayApp {
    * @param program the program to play; empty for the first program
    * @param step the step to play; if empty or unknown, the first whose nodes exchange messages
    * @param nodeCount the cluster size; 0 for the size given on the command line
-   * @param hasDisk whether nodes have a disk that survives kills
+   * @param hasDisk whether nodes have a disk that survives kills; ignored if the step uses none
    * @param choices the player's choices so far
    * @param chosenIn the step in which those choices were made; empty for the current step
    * @param wish an additional action: {@code reload} the program, {@code save} the run, {@code
-   *     search} for a failure, or {@code report} on the step; empty for none
+   *     search} for a failure, {@code report} on the step, or {@code adapt} the choices of a {@link
+   *     PreparedRun}; empty for none
    * @param tried the number of runs that earlier searches from this state have tried, which lets
    *     the next search try different runs
    * @param recording the encoded {@link Recording} that {@code REPLAY} choices step through; empty
@@ -137,7 +138,11 @@ public final class PlayApp {
   }
 
   private Game game(Request request, String step) {
-    return game(request.program(), step, request.nodeCount(), request.hasDisk());
+    return game(request.program(), step, request.nodeCount(), hasDisk(request, step));
+  }
+
+  private boolean hasDisk(Request request, String step) {
+    return request.hasDisk() && canStore(game(request.program(), step));
   }
 
   private Game game(String name, String step, int nodeCount, boolean hasDisk) {
@@ -176,7 +181,8 @@ public final class PlayApp {
       Request parsed = Json.convert(Json.parse(json), Request.class);
       return Json.bytes(answer(parsed.program().isEmpty() ? first : parsed));
     } catch (RuntimeException e) { // for example, the program no longer compiles
-      return Json.bytes(Map.of("problem", String.valueOf(e.getMessage())));
+      String problem = e.getMessage() == null ? "The simulation failed: " + e : e.getMessage();
+      return Json.bytes(Map.of("problem", problem));
     }
   }
 
@@ -198,8 +204,11 @@ public final class PlayApp {
     List<String> steps = game(name, "").program.steps();
     String step = steps.contains(request.step()) ? request.step() : firstStep(name);
     Game game = game(request, step);
+    if (request.wish().equals("adapt")) {
+      return Map.of("choices", PreparedRun.adapt(request.choices(), game, hasDisk(request, step)));
+    }
     for (Choice choice : request.choices()) {
-      boolean isPossible = choice.act() != Act.KILL || game.nodes().contains(choice.node());
+      boolean isPossible = choice.node().isEmpty() || game.nodes().contains(choice.node());
       require(isPossible, "This cluster has no node %s.", choice.node());
     }
     int replayed = (int) request.choices().stream().takeWhile(Replay.STEP::equals).count();
@@ -293,14 +302,17 @@ public final class PlayApp {
     view.put("steps", steps);
     view.put("step", step);
     view.put("nodeCount", request.nodeCount());
-    view.put("hasDisk", request.hasDisk());
+    view.put("hasDisk", hasDisk(request, step));
     view.put("canStore", canStore(game));
     view.put("nodes", game.nodes());
     view.put("neighbours", game.neighbours());
     view.put("services", services(record, now.nanos()));
     view.put("down", now.down());
     view.put("cut", now.cut());
-    view.put("sent", now.sent());
+    ShownMessages messages = ShownMessages.of(now);
+    view.put("sent", messages.latest());
+    view.put("omittedCount", messages.omittedCount());
+    view.put("flyingCount", messages.flyingCount());
     view.put(
         "asked",
         asked.stream()

@@ -53,10 +53,14 @@ public final class PlayPage {
     return Stream.concat(
             Stream.of("elements.js", "timeline.js", "trace.js").map(PageWriter::asset),
             Stream.of(
+                    "action-queue.js",
+                    "controls.js",
                     "kinds.js",
                     "message-label.js",
                     "placement.js",
                     "raft.js",
+                    "scene.js",
+                    "next-move.js",
                     "history.js",
                     "replay.js",
                     "cluster.js")

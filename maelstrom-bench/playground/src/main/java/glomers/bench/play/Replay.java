@@ -44,9 +44,6 @@ final class Replay {
 
   private static final int MAX_STEPS = 100;
 
-  /** The page needs only the latest messages, and a run may have hundreds of thousands. */
-  private static final int MAX_SENT = 2_000;
-
   private final Game game;
   private final Plan plan;
   private final CheckedRun run;
@@ -172,12 +169,7 @@ final class Replay {
             .withFaults(begun)
             .withEnd(nanosAfter(steps));
     List<Sent> earlier = sent.stream().filter(one -> one.message().sentNanos() <= nanos).toList();
-    return new GameState(
-        prefix,
-        down,
-        cut,
-        run,
-        earlier.subList(Math.max(0, earlier.size() - MAX_SENT), earlier.size()));
+    return new GameState(prefix, down, cut, run, earlier);
   }
 
   /** Returns when the last fault ended, which may precede its planned end. */

@@ -17,7 +17,8 @@ import java.util.Optional;
  * matched by their content, because their decision names may differ.
  *
  * <p>A move is applied to a message with the same value or type between the same two nodes, if
- * there is one. A replay on another solution stops at the first failure, or after 60 moves.
+ * there is one, and is left out otherwise. A replay on another solution stops at the first failure,
+ * or after 60 moves.
  */
 final class Walk {
 
@@ -87,7 +88,7 @@ final class Walk {
   /** Applies steps until the run fails. */
   private static List<Choice> through(List<Step> steps, Game game) {
     List<Choice> choices = new ArrayList<>();
-    for (Step step : steps) {
+    for (Step step : steps.subList(0, Math.min(steps.size(), MAX_CHOICES))) {
       List<Choice> waiting = new ArrayList<>(choices);
       Optional<Choice> next = step.at(game.after(waiting));
       for (int i = 0; i < MAX_WAITS && next.isEmpty(); i++) {
@@ -96,8 +97,8 @@ final class Walk {
       }
       if (next.isPresent()) {
         choices = waiting;
+        choices.add(next.get());
       }
-      choices.add(next.orElse(step.choice));
       if (choices.size() >= MAX_CHOICES || game.after(choices).isBroken()) {
         break;
       }

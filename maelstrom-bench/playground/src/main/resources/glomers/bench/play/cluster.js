@@ -4,7 +4,11 @@
    gives it, and nobody here knows whether a server or compiled Java beside the page does. */
 
 const BROKEN = ["calm", "broken", "limited", "unpromised", "crashed"];
+/** A request without a definite reply may have taken effect, so it has not failed. */
+const OUTCOMES = { ok: "✓", fail: "failed", info: "unknown" };
 const isCalm = matchMedia("(prefers-reduced-motion: reduce)");
+
+const keyOf = (one) => one.dataset.key ?? one.textContent;
 
 /**
  * Replaces a box's children without losing the keyboard focus. The focus goes to the element with the same `data-key` or text,
@@ -14,7 +18,6 @@ function redraw(box, children, fallbacks = ["button:enabled"]) {
   const focused = box.contains(document.activeElement) ? document.activeElement : undefined;
   box.replaceChildren(...children);
   if (focused) {
-    const keyOf = (one) => one.dataset.key ?? one.textContent;
     const same = [...box.querySelectorAll("button:enabled, a, summary")].find((one) => keyOf(one) === keyOf(focused));
     const scope = box.closest(".cluster") ?? box;
     (same ?? fallbacks.map((selector) => scope.querySelector(selector)).find(Boolean))?.focus({ preventScroll: true });
@@ -41,8 +44,12 @@ const Address = {
   },
 
   read(text) {
-    const [program, step = "", ...choices] = text.split("/").map((part) => (part === "%7C" ? "|" : part));
-    const [[name, nodeCount = 0], [stepName, disk]] = [program.split("~"), step.split("~")];
+    const [program, step = "", ...rest] = text.split("/").map((part) => (part === "%7C" ? "|" : part));
+    const choices = rest.filter(Boolean);
+    const [[name, nodeCount = "0"], [stepName, disk]] = [program.split("~"), step.split("~")];
+    if (name === "" || !/^\d+$/.test(nodeCount) || ![undefined, "disk"].includes(disk)) {
+      throw new Error(`invalid settings: ${program}/${step}`);
+    }
     const now = choices.includes("|") ? choices.indexOf("|") : choices.length;
     return {
       question: {
@@ -57,83 +64,171 @@ const Address = {
   },
 
   readChoice(text) {
-    const [act, first = "", verb, input] = text.split("~").map(decodeURIComponent);
+    const [act, first = "", verb, ...input] = text.split("~").map(decodeURIComponent);
     const isAboutMessage = ["arrive", "lose", "twice"].includes(act);
     const [, from, to, number, copy] = /^(.+):(.+?)\.(\d+)(\.copy)?$/.exec(first) ?? [];
     const message = from === undefined ? null : { kind: "HOLD", subject: `${from}>${to}`, number: Number(number), copy: copy ? 1 : 0 };
-    if (isAboutMessage !== (message !== null) || !/^(arrive|lose|twice|all|wait|ask|kill|cut)$/.test(act)) {
+    const isComplete = isAboutMessage === (message !== null) && ["all", "wait"].includes(act) === (first === "") && (act === "ask") === (verb !== undefined);
+    if (!isComplete || !/^(arrive|lose|twice|all|wait|ask|kill|cut)$/.test(act)) {
       throw new Error(`no choice: ${text}`);
     }
-    const ask = verb === undefined ? null : { function: verb, input: JSON.parse(input) };
+    const ask = verb === undefined ? null : { function: verb, input: JSON.parse(input.join("~")) };
     return { act: act.toUpperCase(), node: message ? "" : first, message, ask };
   },
 };
 
-/** A run by its choices. To go back is to make fewer. */
+/** A run by its choices. To go back is to make fewer. Actions are queued, and each applies to the run that the earlier ones leave. */
 class Run {
   /** What was taken back, or a story has still to tell. */
   future = [];
-  isBusy = false;
   /** What the player did in another step, while this one shows what comes of the same. */
   origin = undefined;
+  /** Returns the moves that are offered for a view without any. */
+  preparedMoves = async () => [];
+  #queue = new ActionQueue();
 
   /** `changed` is called with each new answer, and may return a promise to wait for. */
   constructor(changed) {
     this.changed = changed;
   }
 
+  get isBusy() {
+    return this.#queue.size > 0;
+  }
+
+  /** Whether another action is waiting behind the current one. */
+  get hasBacklog() {
+    return this.#queue.size > 1;
+  }
+
   /** Asks what comes of some choices. Returns whether there was an answer. */
-  async go(choices, future = [], more = {}) {
-    if (this.isBusy) {
-      return false;
-    }
-    this.isBusy = true;
+  go(choices, future = [], more = {}) {
+    return this.#queue.add(() => this.#go(choices, future, more));
+  }
+
+  async #go(choices, future = [], more = {}) {
+    const queue = this.#queue;
     const { program = "", step = "", nodeCount = 0, hasDisk = false, replay } = this.view ?? {};
     const question = { program, step, nodeCount, hasDisk, chosenIn: step, wish: "", tried: 0, recording: replay?.recording ?? null, choices, ...more };
     const view = await answer(question);
+    const isUntouched = !view.problem && !view.replay && view.choices.length + future.length === 0;
+    const moves = isUntouched ? await this.preparedMoves(view) : future;
+    if (queue.isCancelled) {
+      return false;
+    }
     if (!view.problem) {
       this.view = view;
+      this.scene = new Scene(view);
       const step = { act: "REPLAY", node: "", message: null, ask: null };
-      this.future = view.replay ? view.replay.captions.slice(view.choices.length).map(() => step) : future;
+      this.future = view.replay ? view.replay.captions.slice(view.choices.length).map(() => step) : moves;
     }
     await this.changed(view);
-    this.isBusy = false;
     return !view.problem;
+  }
+
+  /** Queues an action that needs a view, and passes it the view of that time. */
+  #withView(action) {
+    return this.#queue.add(() => this.view !== undefined && action(this.view));
+  }
+
+  /** Abandons the actions in progress, whose program has been replaced. */
+  interrupt() {
+    this.#queue.isCancelled = true;
+    this.#queue = new ActionQueue();
   }
 
   /** Forgets the run, so that another program can start one. */
   reset() {
-    Object.assign(this, { view: undefined, future: [], isBusy: false });
+    this.interrupt();
+    Object.assign(this, { view: undefined, future: [] });
   }
 
   open(address) {
     const { question, future } = Address.read(address);
-    this.origin = undefined;
-    return this.go(question.choices, future, { ...question, chosenIn: question.step, recording: null });
+    return this.#queue.add(() => this.#begin(question.choices, future, question));
   }
 
-  /** Makes the next choice. A story that goes on otherwise is over. */
-  choose(act, node = "", more = {}) {
-    const choice = { act, node, message: null, ask: null, ...more };
+  /** Starts a new run, with the current settings or with others. */
+  restart(settings = {}) {
+    return this.#queue.add(() => this.#begin([], [], settings));
+  }
+
+  #begin(choices, future, settings) {
     this.origin = undefined;
-    const isTold = this.future.length > 0 && JSON.stringify(this.future[0]) === JSON.stringify(choice);
-    return this.go([...this.view.choices, choice], isTold ? this.future.slice(1) : []);
+    return this.#go(choices, future, { ...settings, chosenIn: "", recording: null });
+  }
+
+  /** Simulates the same moves again, with another setting or wish. */
+  repeat(more) {
+    return this.#withView(({ choices }) => this.#go(choices, this.future, more));
+  }
+
+  /** Adds or removes the disk. Before the first move, that offers the prepared run for the new setting. */
+  setDisk(hasDisk) {
+    return this.#withView(({ choices }) => this.#go(choices, choices.length > 0 ? this.future : [], { hasDisk }));
+  }
+
+  /** Makes the next choice. `more` may be a function of the view. A choice about messages that are no longer in flight is skipped. */
+  choose(act, node = "", more = {}) {
+    return this.#withView((view) => {
+      const choice = { act, node, message: null, ask: null, ...(typeof more === "function" ? more(view) : more) };
+      const isChosen = ({ name }) => JSON.stringify(name) === JSON.stringify(choice.message);
+      const isPossible = act === "ALL" ? view.flyingCount > 0 : choice.message === null || this.flying.some(isChosen);
+      return isPossible && this.#make(choice);
+    });
+  }
+
+  /** Sends a node one of the requests that the view offers. */
+  ask(node, index) {
+    return this.choose("ASK", node, ({ asks }) => ({ ask: asks[index] }));
+  }
+
+  /** A story that goes on otherwise is over. */
+  #make(choice) {
+    this.origin = undefined;
+    const isTold = this.future.length > 0 && Address.ofChoice(this.future[0]) === Address.ofChoice(choice);
+    return this.#go([...this.view.choices, choice], isTold ? this.future.slice(1) : []);
   }
 
   /** Does the same in another step: always what the player did, not what became of it in a third. Back there, all is as it was. */
-  async goToStep(step) {
-    const { view, future } = this;
-    const from = this.origin ?? { step: view.step, choices: view.choices, future, recording: view.replay?.recording ?? null };
-    const isBack = from.step === step;
-    if (await this.go(from.choices, isBack ? from.future : [], { step, chosenIn: from.step, recording: from.recording })) {
-      this.origin = isBack || from.choices.length === 0 ? undefined : from;
-    }
+  goToStep(step) {
+    return this.#withView(async (view) => {
+      const from = this.origin ?? { step: view.step, hasDisk: view.hasDisk, choices: view.choices, future: this.future, recording: view.replay?.recording ?? null };
+      const isBack = from.step === step;
+      const hasDisk = isBack ? from.hasDisk : view.hasDisk;
+      const isShown = await this.#go(from.choices, isBack ? from.future : [], { step, hasDisk, chosenIn: from.step, recording: from.recording });
+      if (isShown) {
+        this.origin = isBack || from.choices.length === 0 ? undefined : from;
+      }
+      return isShown;
+    });
   }
 
   /** Back or forth, to after so many choices. */
   goTo(count) {
+    return this.#withView(() => this.#goTo(count));
+  }
+
+  #goTo(count) {
     const all = [...this.view.choices, ...this.future];
-    return count >= 0 && count <= all.length && this.go(all.slice(0, count), all.slice(count));
+    return count >= 0 && count <= all.length && this.#go(all.slice(0, count), all.slice(count));
+  }
+
+  back() {
+    return this.#withView(({ choices }) => this.#goTo(choices.length - 1));
+  }
+
+  /** Makes the upcoming move, if there is one. */
+  forward() {
+    return this.#withView(({ choices }) => {
+      const { upcoming } = this;
+      return upcoming !== undefined && (this.future.length > 0 ? this.#goTo(choices.length + 1) : this.#make(upcoming));
+    });
+  }
+
+  /** Leaves a replay, and offers moves that resemble it. */
+  leaveReplay() {
+    return this.#withView(({ replay }) => replay !== undefined && this.#go([], replay.moves, { recording: null }));
   }
 
   get kind() {
@@ -149,33 +244,8 @@ class Run {
   }
 
   /** What a story tells next; without one, whatever is due. Nothing if nothing is. */
-  get next() {
-    const { view, future } = this;
-    if (future.length > 0) {
-      return () => this.goTo(view.choices.length + 1);
-    }
-    if (view.replay) {
-      return undefined;
-    }
-    // Raft's timers always have something to do, and its nodes need a leader before a request.
-    if (view.program === "lin-kv" && RaftDrawing.describe(view)) {
-      return () => this.choose(this.flying.length > 0 ? "ALL" : "WAIT");
-    }
-    if (view.asked.length === 0) {
-      return () => this.choose("ASK", view.nodes[0], { ask: view.asks[0] });
-    }
-    if (this.flying.length > 0) {
-      return () => this.choose("ALL");
-    }
-    const isDone = view.nodes.every((name) => this.kind.holds(view, name).isDone);
-    if (isDone || BROKEN.includes(view.verdict.kind)) {
-      return undefined;
-    }
-    const [away, act] = view.down.length > 0 ? [view.down[0], "KILL"] : [view.cut[0], "CUT"];
-    if (away !== undefined) {
-      return () => this.choose(act, away); // it starts again, or is connected
-    }
-    return () => this.choose("WAIT");
+  get upcoming() {
+    return this.future[0] ?? (this.view.replay ? undefined : nextMove(this));
   }
 }
 
@@ -200,22 +270,20 @@ class Board {
 
   placeOf(name) {
     const { nodes } = this.run.view;
-    const services = [...new Set(this.run.view.sent.flatMap(({ message: { src, dest } }) => [src, dest]))].filter((one) => !nodes.includes(one));
+    const { services } = this.run.scene;
     return starPosition(this.run.view, services, name) ?? PLACES[nodes.length - 1][nodes.indexOf(name)] ?? [55, nodes.length < 4 ? 87 - 24 * services.indexOf(name) : 47 + 14 * services.indexOf(name)];
   }
 
   /** Draws how things stand. `call` are words for the one thing to click, if there is one. */
   draw(call) {
-    const { view, flying } = this.run;
-    const { nodes } = view;
-    const services = new Set(view.sent.flatMap(({ message: { src, dest } }) => [src, dest]).filter((one) => !nodes.includes(one)));
+    const { view, scene } = this.run;
     const parts = [
       svgElement("svg", { "aria-hidden": true }, ...this.lines()),
-      ...nodes.map((name) => this.node(name)),
-      ...[...services].map((name) =>
-        element("div", { class: "service", style: Board.at(this.placeOf(name)) }, name, ...(view.services[name] ?? []).map((entry) => element("small", {}, entry))),
+      ...view.nodes.map((name) => this.node(name)),
+      ...scene.services.map((name) =>
+        element("div", { class: "service", style: Board.at(this.placeOf(name)) }, name, ...scene.entriesOf(name).map((entry) => element("small", {}, entry))),
       ),
-      ...flying.map((sent) => this.message(sent, call)),
+      ...scene.messages.map((sent) => this.message(sent, call)),
       this.firstQuestion(),
     ];
     redraw(this.box, parts, [".arrive", ".next:enabled", ".node"]);
@@ -229,7 +297,7 @@ class Board {
   // ------------------------------------------------------------------------------------------------ between nodes
 
   lines() {
-    const { view, flying } = this.run;
+    const { view, scene } = this.run;
     const { nodes, neighbours, cut } = view;
     const line = (from, to, look) => {
       const [[x1, y1], [x2, y2]] = [this.placeOf(from), this.placeOf(to)];
@@ -238,19 +306,19 @@ class Board {
     const ways = nodes.flatMap((one, i) => nodes.slice(i + 1).map((other) => [one, other]));
     const isNear = ([one, other]) => neighbours[one]?.includes(other) ?? true;
     const isCut = ([one, other]) => cut.includes(one) || cut.includes(other);
-    const toServices = view.sent.filter(({ message }) => !nodes.includes(message.dest));
+    const toServices = scene.sent.filter(({ message }) => !nodes.includes(message.dest));
     return [
-      ...[...new Set(toServices.map(({ message }) => `${message.src} ${message.dest}`))].map((ends) => line(...ends.split(" "), "way")),
+      ...[...Map.groupBy(toServices, ({ name }) => name.subject).values()].map(([{ message }]) => line(message.src, message.dest, "way")),
       ...ways.filter((way) => isNear(way) && (isCut(way) || !usesOnlyServices(view))).map((way) => line(...way, isCut(way) ? "cut" : "way")),
       ...this.missed().map(({ message }) => line(message.src, message.dest, "missed")),
-      ...flying.map(({ message }) => line(message.src, message.dest, "flying")),
+      ...scene.messages.map(({ message }) => line(message.src, message.dest, "flying")),
     ];
   }
 
   /** Of each way the last message, if it never arrived and nothing is in flight there. */
   missed() {
-    const { view } = this.run;
-    const ways = Map.groupBy(view.sent, ({ message }) => [message.src, message.dest].sort().join());
+    const { view, scene } = this.run;
+    const ways = Map.groupBy(scene.sent, ({ message }) => [message.src, message.dest].sort().join());
     const quiet = [...ways.values()].filter((all) => !all.some((sent) => Run.isFlying(sent, view)));
     return quiet.map((all) => all.at(-1)).filter(({ message }) => message.sentNanos >= 0 && ["LOST", "CUT"].includes(message.fate));
   }
@@ -266,7 +334,7 @@ class Board {
     const arrow = element("span", { class: "arrow", style: `rotate: ${turn}rad` });
     const look = { class: `message${isAnswer ? " answer" : ""}${call ? " call" : ""}`, style, "data-message": id };
     if (call) {
-      return element("button", { type: "button", ...look, "data-key": id, onclick: () => this.run.next() }, call);
+      return element("button", { type: "button", ...look, "data-key": id, onclick: () => this.run.forward() }, call);
     }
     const way = `from ${message.src} to ${message.dest}`;
     const label = element("span", {}, element("small", {}, `${message.src} → ${message.dest} `), text);
@@ -281,21 +349,22 @@ class Board {
 
   /** What a client wants to ask while nobody has asked yet; an empty text if that is not next. */
   firstQuestion() {
-    const { view, future } = this.run;
-    const { act, node, ask } = future[0] ?? { act: "ASK", node: view.nodes[0], ask: view.asks[0] };
-    if (view.asked.length > 0 || act !== "ASK" || view.verdict.kind === "crashed" || (future.length === 0 && RaftDrawing.describe(view))) {
+    const { view, upcoming } = this.run;
+    const { act, node, ask } = upcoming ?? {};
+    if (view.asked.length > 0 || act !== "ASK" || view.verdict.kind === "crashed") {
       return "";
     }
     const [x, y] = this.placeOf(node);
-    return button(this.run.kind.asked(ask), () => this.run.choose(act, node, { ask }), { class: "message call", style: Board.at([x, y + 22]), "data-key": "ask" });
+    return button(this.run.kind.asked(ask), () => this.run.forward(), { class: "message call", style: Board.at([x, y + 22]), "data-key": "ask" });
   }
 
   /** Messages that arrived go to their node, those that were lost fall. */
   move() {
+    const { view, scene, hasBacklog } = this.run;
+    const byName = new Map(scene.sent.map((sent) => [Address.ofChoice({ act: "", message: sent.name }), sent]));
     const moves = [...this.box.querySelectorAll("[data-message]")].map((box) => {
-      const { view } = this.run;
-      const sent = view.sent.find(({ name }) => Address.ofChoice({ act: "", message: name }) === box.dataset.message);
-      if (!sent || Run.isFlying(sent, view) || isCalm.matches) {
+      const sent = byName.get(box.dataset.message);
+      if (!sent || Run.isFlying(sent, view) || isCalm.matches || hasBacklog) {
         return undefined;
       }
       const [x, y] = this.placeOf(sent.message.dest);
@@ -318,7 +387,7 @@ class Board {
     const { isDone, number, text, title, cells = [] } = raft ? { title: raft.role } : this.run.kind.holds(view, name);
     const isLacking = view.verdict.story.some(({ fate, whom }) => fate.startsWith("still lacks") && whom === name);
     const has = !isDown && (cells.some((one) => one.isFirm) || (isDone && number !== undefined));
-    const look = ["node", isDown && "down", view.cut.includes(name) && "cut", isLacking && "lacks", has && "has", ["leader", "candidate", "follower"].find((role) => role === title)].filter(Boolean).join(" ");
+    const look = ["node", isDown && "down", view.cut.includes(name) && "cut", isLacking && "lacks", has && "has", ["leader", "candidate", "follower"].find((role) => role === title && !isDown)].filter(Boolean).join(" ");
     const asked = view.asked.findLast((one) => one.node === name);
     const cell = ({ value, under, isFirm }) =>
       element("b", { class: isFirm ? "firm" : null }, Format.value(value, 8), under === undefined ? null : element("small", {}, String(under)));
@@ -332,19 +401,19 @@ class Board {
       number === undefined || isDown ? null : element("strong", {}, String(number)),
       text && !isDown ? element("span", { class: "text" }, text) : null,
       cells.length === 0 ? null : element("span", { class: "cells" }, cells.length > 5 ? "…" : null, ...cells.slice(-5).map(cell)),
-      asked ? element("span", { class: "client" }, `${this.run.kind.asked(asked)} ${isAnswered(view, asked) ? "✓" : asked.completedNanos <= nowOf(view) ? "failed" : "…"}`) : null,
+      asked ? element("span", { class: "client" }, `${this.run.kind.asked(asked)} ${isComplete(view, asked) ? OUTCOMES[asked.outcome] : "…"}`) : null,
     );
   }
 
   /** What can be done to a node. */
   menu(name, node) {
     const { view } = this.run;
-    const item = (words, act, more) => button(words, () => (box.hidePopover(), node.focus({ preventScroll: true }), this.run.choose(act, name, more)), { class: act.toLowerCase() });
+    const item = (words, act, move = () => this.run.choose(act, name)) => button(words, () => (box.hidePopover(), node.focus({ preventScroll: true }), move()), { class: act.toLowerCase() });
     const box = element(
       "div",
       { class: "menu", popover: "auto", ontoggle: ({ newState }) => newState === "closed" && box.remove() },
       element("p", {}, `Send ${name} a request:`),
-      ...view.asks.map((ask) => item(this.run.kind.asked(ask), "ASK", { ask })),
+      ...view.asks.map((ask, index) => item(this.run.kind.asked(ask), "ASK", () => this.run.ask(name, index))),
       element("hr"),
       item(view.down.includes(name) ? "Restart it" : "Crash it", "KILL"),
       view.nodes.length > 1 ? item(view.cut.includes(name) ? "Reconnect it" : "Partition it", "CUT") : null,
@@ -374,9 +443,10 @@ class Cluster {
     this.board = new Board(this.run, this.raft);
     this.diagram = new SequenceDiagram();
     this.diagram.box.hidden = true;
+    this.omission = element("p", { class: "omission quiet" });
     this.verdict = element("div", { class: "verdict", role: "status" }, element("p", {}, "Starting the cluster…"));
     this.controls = element("div", { class: "controls" });
-    figure.append(element("div", { class: "picture" }, this.board.box, this.diagram.box, this.raft.box), this.verdict, this.controls);
+    figure.append(element("div", { class: "picture" }, this.board.box, this.omission, this.diagram.box, this.raft.box), this.verdict, this.controls);
   }
 
   async changed(answered) {
@@ -400,6 +470,7 @@ class Cluster {
       }
       this.board.draw(this.call);
     }
+    this.omission.textContent = replay ? "" : this.run.scene.omission;
     this.raft.drawTable(answered);
     this.call = undefined;
     this.drawn();
@@ -407,7 +478,7 @@ class Cluster {
 
   say(look, ...texts) {
     this.figure.dataset.look = look;
-    this.verdict.replaceChildren(...texts.filter(Boolean).map((text, i) => element("p", { class: i > 0 ? "quiet" : null }, text)));
+    this.verdict.replaceChildren(...texts.filter(Boolean).map((text, i) => element("p", { class: i > 0 ? "quiet" : null }, typeof text === "string" ? Format.value(text) : text)));
   }
 
   drawVerdict() {
@@ -429,29 +500,27 @@ class Cluster {
       // Who leads is neither good nor bad.
       this.say(kind === "open" || (view.program === "lin-kv" && RaftDrawing.describe(view)) ? "open" : odd ? "limit" : "good", kind === "open" ? run.kind.open(view) : (odd ?? run.kind.well(view, lacking)));
     }
-    const { next } = run;
     const other = view.steps[view.steps.indexOf(view.step) + 1];
     const isOver = isBroken && other !== undefined && run.future.length === 0;
     const controls = [
-      button("←", () => run.goTo(view.choices.length - 1), { class: "back", "aria-label": "Back", disabled: view.choices.length === 0 }),
+      button("←", () => run.back(), { class: "back", "aria-label": "Back", disabled: view.choices.length === 0 }),
       isOver
         ? button(this.again ?? `Try “${other}”`, () => ((this.again = undefined), run.goToStep(other)), { class: "next" })
-        : button("Next →", () => run.next?.(), { class: "next", disabled: next === undefined }),
+        : button("Next →", () => run.forward(), { class: "next", disabled: run.upcoming === undefined }),
       ...this.more(),
     ];
-    redraw(this.controls, controls, [".next:enabled", ".controls button:enabled", ".node"]);
+    redrawControls(this.controls, controls, [".next:enabled", ".controls button:enabled", ".node"]);
   }
 
   /** Returns the buttons that deliver all messages and that advance the clock, or the button that leaves a replay. */
   networkButtons() {
     const { run } = this;
     if (run.view.replay) {
-      const leave = () => run.go([], run.view.replay.moves, { recording: null });
-      return [button("Play it by hand", leave, { class: "leave", title: "Shows the nodes, and lets you control the network. Next makes moves that resemble this run." })];
+      return [button("Play it by hand", () => run.leaveReplay(), { class: "leave", title: "Shows the nodes, and lets you control the network. Next makes moves that resemble this run." })];
     }
-    const { length } = run.flying;
+    const length = run.view.flyingCount;
     return [
-      button(length > 1 ? `Deliver all ${length}` : "Deliver", () => run.choose("ALL"), { class: "all", "data-key": "all", disabled: length === 0 }),
+      button(length > 1 ? `Deliver all ${Format.count(length)}` : "Deliver", () => run.choose("ALL"), { class: "all", "data-key": "all", disabled: length === 0 }),
       button("Advance time", () => run.choose("WAIT"), { class: "wait", title: "Runs the clock until a node sends a message. Messages in flight stay in flight." }),
     ];
   }

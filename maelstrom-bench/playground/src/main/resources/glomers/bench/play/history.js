@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported describeMove, historyLines */
+/* exported describeMove, describeOmitted, historyLines */
 
 /* Describes what has happened in a run that the reader controls. */
 
@@ -72,6 +72,16 @@ function messageLines(view) {
 }
 
 /**
+ * Returns a sentence about what a timeline leaves out; empty if it is complete.
+ * @param {View} view
+ * @param {number} [lineCount] how many of the history's lines the timeline leaves out
+ */
+function describeOmitted({ omittedCount }, lineCount = 0) {
+  const count = omittedCount + lineCount;
+  return count > 0 ? `${Format.plural(count, "earlier event")} ${count === 1 ? "is" : "are"} not shown.` : "";
+}
+
+/**
  * Returns the requests, messages, faults and crashes so far, in chronological order.
  * @param {Run} run
  * @returns {TimelineLine[]}
@@ -80,19 +90,19 @@ function historyLines(run) {
   const { view, kind } = run;
   /** @type {TimelineLine[]} */
   const requests = view.asked.map((operation) => {
-    const isComplete = operation.completedNanos <= nowOf(view);
+    const hasEnded = isComplete(view, operation);
     return {
       "time-nanos": operation.invokedNanos,
       who: `c${operation.process}`,
       arrow: "to",
       whom: operation.node,
-      what: `${kind.asked(operation)} → ${isComplete ? kind.reason(Words.answered(operation)) : "…"}`,
-      operation: isComplete ? operation.index : undefined,
+      what: `${kind.asked(operation)} → ${hasEnded ? kind.reason(Format.value(Words.answered(operation))) : "…"}`,
+      operation: hasEnded ? operation.index : undefined,
     };
   });
   const moves = view.choices.flatMap(({ act }, index) =>
     ["KILL", "CUT"].includes(act) ? [{ "time-nanos": view.done[index].nanos, who: "you", arrow: "none", whom: "", what: describeMove(run, index) }] : [],
   );
-  const crashes = Object.entries(view.ends).map(([who, what]) => ({ "time-nanos": nowOf(view), who, arrow: "none", whom: "", what, amiss: true }));
+  const crashes = Object.entries(view.ends).map(([who, what]) => ({ "time-nanos": nowOf(view), who, arrow: "none", whom: "", what: Format.value(what), amiss: true }));
   return [...[...requests, ...moves, ...messageLines(view)].sort((a, b) => a["time-nanos"] - b["time-nanos"]), ...crashes];
 }

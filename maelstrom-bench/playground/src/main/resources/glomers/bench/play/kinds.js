@@ -9,7 +9,8 @@
 const listed = (names) => names.join(", ").replace(/, ([^,]*)$/, " and $1");
 const bodyOf = (sent) => JSON.parse(sent.message.json).body;
 const nowOf = (view) => view.done.at(-1).nanos;
-const isAnswered = (view, one) => one.outcome === "ok" && one.completedNanos <= nowOf(view);
+const isComplete = (view, one) => one.completedNanos <= nowOf(view);
+const isAnswered = (view, one) => one.outcome === "ok" && isComplete(view, one);
 const answeredOf = (view, verb) => view.asked.filter((one) => one.function === verb && isAnswered(view, one));
 /** What a client would read at a node now; nothing if it would get no answer. */
 const readAt = (view, name) => (view.down.includes(name) ? undefined : view.sight.reads[name]?.output);
@@ -26,7 +27,7 @@ const ANY = {
   open: () => "Select a node to send it a request.",
   holds: (view, name) => {
     const { [name]: reads } = view.sight.reads;
-    return { text: reads && !view.down.includes(name) ? Words.answered(reads) : "", isDone: true };
+    return { text: reads && !view.down.includes(name) ? Format.value(Words.answered(reads), 200) : "", isDone: true };
   },
   well: () => "No guarantee is violated so far.",
 };
@@ -73,17 +74,9 @@ const SUM = {
 /** A log that all nodes show alike. */
 const LOG = {
   ...ANY,
-  open: (view) => LOG.election(view) ?? (LOG.leader(view) ? `${LOG.leader(view)} is the leader.` : "A client has a message for the log."),
+  open: (view) => RaftDrawing.describe(view) ?? (LOG.leader(view) ? `${LOG.leader(view)} is the leader.` : "A client has a message for the log."),
   /** The one that leads, among those that others can reach. */
   leader: (view) => view.nodes.find((name) => view.sight.fields[name]?.leader === name && !view.down.includes(name) && !view.cut.includes(name)),
-  /** What matters while nobody leads: who asks for votes. */
-  election(view) {
-    const isOut = (name) => view.cut.includes(name) || view.down.includes(name);
-    const asking = view.sent.findLast((sent) => ["pre_vote", "request_vote"].includes(bodyOf(sent).type) && !isOut(sent.message.src));
-    return asking && !LOG.leader(view)
-      ? `${asking.message.src} is running for leader, and needs the votes of ${Math.floor(view.nodes.length / 2) + 1} of ${view.nodes.length} nodes.`
-      : undefined;
-  },
   /** Returns the timestamps and commands of an update. */
   stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? [],
   /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
@@ -112,12 +105,13 @@ const LOG = {
   },
   odd(view) {
     const cells = view.nodes.flatMap((name) => LOG.holds(view, name).cells);
-    const twice = cells.find(({ value, under }) => cells.some((other) => other.value === value && other.under !== under));
+    const twice = [...Map.groupBy(cells, ({ value }) => value).values()].find((equal) => equal.some(({ under }) => under !== equal[0].under))?.[0];
     return twice && `${twice.value} is in the log twice.`;
   },
   well(view, lacking) {
-    const message = view.asked.findLast((one) => one.function === "send")?.input.msg;
-    const election = LOG.election(view);
+    const send = view.asked.findLast((one) => one.function === "send");
+    const message = send?.input.msg;
+    const election = RaftDrawing.hasConnectedLeader(view) ? undefined : RaftDrawing.describe(view);
     if (election || message === undefined) {
       return election ?? "The log is empty.";
     }
@@ -127,7 +121,8 @@ const LOG = {
       return showing.length === view.nodes.length ? `Clients read ${message} at every node.` : `Clients read ${message} at ${listed(showing)}.`;
     }
     if (having.length === 0) {
-      return isAnswered(view, view.asked.findLast((one) => one.function === "send")) ? ANY.well() : `The client that sent ${message} is waiting for its offset.`;
+      const ends = { ok: ANY.well(), fail: `The request to send ${message} has failed.`, info: `The client that sent ${message} got no offset, so the outcome is unknown.` };
+      return isComplete(view, send) ? ends[send.outcome] : `The client that sent ${message} is waiting for its offset.`;
     }
     const areAllRead = view.nodes.every((name) => view.down.includes(name) || readAt(view, name));
     return `${listed(having)} ${verb(having.length)} ${message}${areAllRead ? ", and no client can read it yet" : ""}.`;
@@ -181,7 +176,7 @@ const IDS = {
     cells: answeredOf(view, "generate").filter(({ node }) => node === name).map(({ output }) => ({ value: Format.value(output).replace(/.+(?=.{4})/, (more) => (more.length > 4 ? "…" : more)), isFirm: true })),
     isDone: true,
   }),
-  well: (view) => (view.asked.length > 1 ? "All IDs are distinct." : "One ID has been issued."),
+  well: (view) => ["No ID has been issued.", "One ID has been issued."][answeredOf(view, "generate").length] ?? "All IDs are distinct.",
 };
 
 const KINDS = {

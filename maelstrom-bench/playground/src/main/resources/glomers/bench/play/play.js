@@ -32,17 +32,21 @@ const reports = new Map();
 const cluster = new Cluster(byId("cluster"), { drawn: draw });
 const { run } = cluster;
 
-/** The lesson's run, which a step that nobody has touched yet offers. */
-const storyOf = ({ program, step }) => {
+/** The lesson's run, which a step that nobody has touched yet offers. The back end adapts it to the cluster. */
+run.preparedMoves = async ({ program, step, nodeCount, hasDisk }) => {
   const address = LESSONS[program]?.steps[step]?.run;
-  const { question, future } = address ? Address.read(address) : {};
-  return address ? [...question.choices, ...future] : [];
+  if (!address) {
+    return [];
+  }
+  const { question, future } = Address.read(address);
+  const adapted = await answer({ program, step, nodeCount, hasDisk, choices: [...question.choices, ...future], chosenIn: "", wish: "adapt", tried: 0 });
+  return adapted.choices ?? [];
 };
 
 cluster.more = () => {
   const { view } = run;
   return [
-    button(autoplaying ? "Pause" : "Autoplay", toggleAutoplay, { class: "autoplay", "data-key": "autoplay", disabled: !autoplaying && !run.next }),
+    button(autoplaying ? "Pause" : "Autoplay", toggleAutoplay, { class: "autoplay", "data-key": "autoplay", disabled: !autoplaying && !run.upcoming }),
     ...cluster.networkButtons(),
     BROKEN.includes(view.verdict.kind) || view.replay
       ? null
@@ -59,19 +63,14 @@ cluster.reservations = () => {
   ];
 };
 
-/** Plays another cluster, or another program, from the beginning. */
-function restart(more = {}) {
-  return run.open(Address.of({ ...run.view, choices: [], replay: undefined, ...more }));
-}
-
 /** Starts or pauses autoplay, which makes the next move until the run ends or the player makes a move. */
 async function toggleAutoplay() {
   const own = (autoplaying = autoplaying ? undefined : {});
   cluster.drawVerdict();
-  for (let moves = 0; own && autoplaying === own && moves < MAX_AUTOPLAY_MOVES && (await run.next?.()); moves++) {
+  for (let moves = 0; own && autoplaying === own && moves < MAX_AUTOPLAY_MOVES && (await run.forward()); moves++) {
     const { view } = run;
-    await new Promise((resolve) => setTimeout(resolve, run.next ? AUTOPLAY_PAUSE_MILLIS : 0));
-    if (run.view !== view) {
+    await new Promise((resolve) => setTimeout(resolve, run.upcoming ? AUTOPLAY_PAUSE_MILLIS : 0));
+    if (run.view !== view || run.isBusy) {
       break;
     }
   }
@@ -124,17 +123,14 @@ function fill(id, ...children) {
 
 function draw() {
   const { view } = run;
-  if (view.choices.length === 0 && run.future.length === 0) {
-    run.future = storyOf(view);
-    cluster.drawVerdict();
-  }
+  byId("notice").hidden = true;
   // Without an address, the page opens the recorded run again.
   const address = view.replay ? "" : `#${Address.of(view, run.future)}`;
   if (location.hash !== address) {
     history.replaceState(null, "", address || location.pathname);
   }
   document.body.classList.toggle("started", view.choices.length > 0 || document.body.matches(".started"));
-  drawSettings(view, titleOf, { restart, chooseStep: (step) => run.goToStep(step), setDisk: (hasDisk) => run.go(view.choices, run.future, { hasDisk }) });
+  drawSettings(view, titleOf, { restart: (settings) => run.restart(settings), chooseStep: (step) => run.goToStep(step), setDisk: (hasDisk) => run.setDisk(hasDisk) });
   drawSteps();
   drawDone();
   drawPast();
@@ -175,6 +171,7 @@ function drawDone() {
   if (wasUpcomingFocused) {
     byId("done").querySelector(".now button").focus({ preventScroll: true });
   }
+  byId("done").scrollTop = byId("done").scrollHeight;
   byId("restart").disabled = byId("save").disabled = now === 0;
   fill(
     "kept",
@@ -236,6 +233,7 @@ function drawPast() {
   fill(
     "past",
     lines.length > 0 ? element("h2", {}, "Timeline") : null,
+    lines.length > 0 && run.view.omittedCount > 0 ? element("p", { class: "quiet" }, describeOmitted(run.view)) : null,
     drawn.length < lines.length ? all : null,
     lines.length > 0 ? new Timeline(drawn).box : null,
   );
@@ -264,14 +262,14 @@ byId("link").onclick = async ({ target }) => {
   setTimeout(() => (target.textContent = "Copy link"), 1500);
 };
 byId("restart").onclick = async () => {
-  await restart();
+  await run.restart();
   byId("cluster").querySelector(".next").focus({ preventScroll: true }); // "Start over" is now disabled
 };
 byId("reload").onclick = () => {
   reports.delete(run.view.program);
-  run.go(run.view.choices, run.future, { wish: "reload" });
+  run.repeat({ wish: "reload" });
 };
-byId("save").onclick = () => run.go(run.view.choices, run.future, { wish: "save" });
+byId("save").onclick = () => run.repeat({ wish: "save" });
 
 const NODE_KEYS = { a: "ASK", k: "KILL", c: "CUT" };
 let nodeKey = "";
@@ -282,23 +280,24 @@ addEventListener("keydown", (event) => {
     return;
   }
   const digit = /^Digit(\d)$/.exec(event.code)?.[1];
-  const { view, flying } = run;
-  if (digit !== undefined && nodeKey !== "") {
-    const name = view.nodes.find((one) => one.endsWith(digit));
-    name && run.choose(NODE_KEYS[nodeKey], name, nodeKey === "a" ? { ask: view.asks[0] } : {});
+  if (event.repeat && run.isBusy && /^(arrowleft|arrowright|[ t\d])$/.test(key)) {
+    // A key that is held down would queue moves faster than they are made.
+  } else if (digit !== undefined && nodeKey !== "") {
+    const name = run.view.nodes.find((one) => one.endsWith(digit));
+    name && (nodeKey === "a" ? run.ask(name, 0) : run.choose(NODE_KEYS[nodeKey], name));
   } else if (digit !== undefined) {
     const act = event.shiftKey ? "LOSE" : event.altKey ? "TWICE" : "ARRIVE";
-    flying[digit - 1] && run.choose(act, "", { message: flying[digit - 1].name });
+    run.choose(act, "", () => ({ message: run.scene.messages[digit - 1]?.name }));
   } else if (key === " ") {
-    flying.length > 0 && run.choose("ALL");
+    run.choose("ALL");
   } else if (key === "p") {
     toggleAutoplay();
   } else if (key === "t") {
     run.choose("WAIT");
   } else if (key === "arrowleft") {
-    run.goTo(view.choices.length - 1);
+    run.back();
   } else if (key === "arrowright") {
-    run.next?.();
+    run.forward();
   } else if (!(key in NODE_KEYS)) {
     return;
   }
@@ -309,18 +308,17 @@ addEventListener("keydown", (event) => {
 /** Plays the run of a link. Returns a notice if the page shows anything other than that run, or else an empty string. */
 async function openLink(address) {
   let link;
+  let isOpen;
   try {
     link = Address.read(address);
+    isOpen = await run.open(address); // drawing fails for a request whose input has the wrong shape
   } catch {
-    link = undefined;
-  }
-  if (!link?.question.program || !Number.isInteger(link.question.nodeCount)) {
     await openDefault();
     return "This link is damaged; part of it may be missing. The page shows a new run instead.";
   }
   const { question, future } = link;
   const { step } = question;
-  if (!(await run.open(address))) {
+  if (!isOpen) {
     const reason = cluster.verdict.textContent;
     await openDefault();
     return `This link cannot be opened. ${reason} The page shows a new run instead.`;
@@ -332,26 +330,22 @@ async function openLink(address) {
   }
   const stranger = [...question.choices, ...future].find(({ node }) => node !== "" && !view.nodes.includes(node));
   if (stranger) {
-    await restart();
+    await run.restart();
     return `This link names the node “${stranger.node}”, which is not in this cluster. The page shows a new run instead.`;
   }
   const isSent = ({ subject, number }) => view.sent.some(({ name }) => name.subject === subject && name.number === number);
-  const unsent = question.choices.find(({ message }) => message && !isSent(message));
+  const unsent = view.omittedCount === 0 && question.choices.find(({ message }) => message && !isSent(message));
   return unsent ? `This link names a message from ${unsent.message.subject.replace(">", " to ")} that the program did not send, so that move has no effect.` : "";
 }
 
 /** Plays the run that the command was started with, from its beginning. */
 async function openDefault() {
-  run.origin = undefined;
-  await run.go([], [], { program: "", step: "", nodeCount: 0, hasDisk: false, chosenIn: "", recording: null });
+  await run.restart({ program: "", step: "", nodeCount: 0, hasDisk: false });
 }
 
 async function open() {
   autoplaying = undefined;
   const address = location.hash.slice(1);
-  while (run.isBusy) {
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
   const notice = address === "" ? await openDefault() : await openLink(address);
   byId("notice").hidden = !notice;
   byId("notice").textContent = notice ?? "";

@@ -138,6 +138,18 @@ final class GameTest {
     assertThat(hub.after(again).isBroken()).isFalse();
   }
 
+  @Test
+  void a_choice_about_a_message_that_another_step_never_sends_is_left_out() {
+    Game retry = game("broadcast", "--step", "retry");
+    ask(retry, "n0");
+    act(retry, Act.ARRIVE, "n0>n1");
+    act(retry, Act.LOSE, "n1>n0"); // the acknowledgement
+
+    assertThat(Walk.again(choices, retry, game("broadcast", "--step", "flood")))
+        .extracting(Choice::act)
+        .containsExactly(Act.ASK, Act.ARRIVE);
+  }
+
   @Tag("integration")
   @Test
   void a_step_report_lists_the_tolerated_faults_and_the_metrics() {

@@ -204,6 +204,10 @@ final class PlayPageTest {
   @CsvSource({
     "broadcast/flood/lose~n, is damaged",
     "broadcast~x/flood, is damaged",
+    "broadcast/hub~di, is damaged",
+    "broadcast/flood/ask~n0, is damaged",
+    "broadcast/flood/|/ask~n0~broad, is damaged",
+    "broadcast/flood/kill, is damaged",
     "broadcast/%E0%A4%A, does not exist",
     "gossip/flood, no program is loaded",
     "broadcast/fluud, does not exist",
@@ -216,7 +220,54 @@ final class PlayPageTest {
     assertThat(text("#notice")).contains(notice);
     click(".next");
     assertThat(text("#done")).contains("broadcast");
+    assertThat(browser.page().isVisible("#notice")).isFalse();
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void starting_over_removes_the_notice() throws InterruptedException {
+    browser.evaluate("history.replaceState(null, '', '#broadcast/flood/lose~n0:n1.7'), open()");
+    assertThat(browser.page().isVisible("#notice")).isTrue();
+    click("#restart");
+    assertThat(browser.page().isVisible("#notice")).isFalse();
+  }
+
+  @Test
+  void every_key_and_click_during_a_move_is_applied_in_order() throws InterruptedException {
+    browser.evaluate(
+        "openLink('broadcast/gossip/|/ask~n0~broadcast~1%s')".formatted("/wait/all".repeat(6)));
+    // One script makes all inputs, so the first move is still in progress when the others arrive.
+    after(
+        """
+        const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+        for (let i = 0; i < 10; i++) press("ArrowRight");
+        press("ArrowLeft");
+        for (let i = 0; i < 3; i++) document.querySelector(".next").click();
+        """);
+    assertThat(browser.evaluate("run.view.choices.length").asInt()).isEqualTo(12);
+
+    String isLastMoveVisible =
+        "document.querySelector('#done .now').getBoundingClientRect().bottom <= byId('done').getBoundingClientRect().bottom + 1";
+    assertThat(browser.evaluate(isLastMoveVisible).asBoolean()).isTrue();
+  }
+
+  @Test
+  void a_click_counts_although_a_move_is_drawn_while_the_button_is_down()
+      throws InterruptedException {
+    browser.evaluate("openLink('broadcast/retry/ask~n0~broadcast~1/|/cut~n2/cut~n2/all')");
+    browser.page().hover(".next");
+    browser.page().mouse().down();
+    after("run.forward()");
+    browser.page().hover(".next");
+    browser.page().mouse().up();
+    after("null");
+    assertThat(text("#done .now")).isEqualTo("reconnect n2");
+  }
+
+  @Test
+  void requests_that_are_queued_have_distinct_values() throws InterruptedException {
+    after("run.ask('n0', 0), run.ask('n1', 0)");
+    assertThat(text("#done")).containsSubsequence("broadcast 1", "broadcast 2");
   }
 
   @Test

@@ -1,0 +1,44 @@
+"use strict";
+
+/* exported Scene */
+
+/** The part of a view that a cluster's drawing shows. Its size is bounded, whatever the program sends. */
+class Scene {
+  /** Five nodes have 20 directed links. */
+  static #MAX_MESSAGES = 24;
+  /** Maelstrom has four services, but a program can send to any name. */
+  static #MAX_SERVICES = 4;
+  static #MAX_SERVICE_KEYS = 8;
+
+  /** @param {View} view */
+  constructor(view) {
+    this.view = view;
+    const names = new Set(view.sent.flatMap(({ message }) => [message.src, message.dest]));
+    this.services = [...names].filter((name) => !view.nodes.includes(name)).slice(0, Scene.#MAX_SERVICES);
+
+    const drawn = [...view.nodes, ...this.services];
+    /** The messages whose sender and receiver are both drawn. */
+    this.sent = view.sent.filter(({ message }) => drawn.includes(message.src) && drawn.includes(message.dest));
+
+    const flying = this.sent.filter((sent) => Run.isFlying(sent, view));
+    const firstOfEachLink = [...Map.groupBy(flying, ({ name }) => name.subject).values()].map(([first]) => first);
+    /** The messages in flight that are drawn. If there are too many, each link has only one. */
+    this.messages = flying.length <= Scene.#MAX_MESSAGES ? flying : firstOfEachLink.slice(0, Scene.#MAX_MESSAGES);
+  }
+
+  /** A sentence about the messages in flight that are not drawn; empty if there are none. */
+  get omission() {
+    const count = this.view.flyingCount - this.messages.length;
+    return count > 0 ? `${Format.plural(count, "more message")} in flight ${count === 1 ? "is" : "are"} not drawn.` : "";
+  }
+
+  /**
+   * Returns the lines of text below a service's name.
+   * @param {string} service
+   */
+  entriesOf(service) {
+    const entries = this.view.services[service] ?? [];
+    const hidden = entries.length - Scene.#MAX_SERVICE_KEYS;
+    return hidden > 0 ? [...entries.slice(0, Scene.#MAX_SERVICE_KEYS), `and ${Format.plural(hidden, "more key")}`] : entries;
+  }
+}
