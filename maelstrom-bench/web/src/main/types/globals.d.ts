@@ -126,6 +126,7 @@ declare const ROOT: string;
 declare class Life {
   constructor(wallOffsetNanos: string, seed: string, pid: number, isTraced: boolean);
   output: string;
+  errors: string;
   callStacks: string;
   end: string;
   due: number;
@@ -189,6 +190,8 @@ interface Reply {
   replay?: { nodeCount: number; recording: string };
   /** The call stack that keeps sending a message: line numbers, innermost first and separated by commas. */
   loop?: string;
+  /** What the nodes received, sent and logged in a test case that failed. */
+  transcript?: string;
   line?: number;
   advice?: { text: string; lines: number[]; word?: string; kind?: string; isFatal?: boolean; isMissingHandler?: boolean };
 }

@@ -60,6 +60,9 @@ final class LearnerProgram {
   private final boolean isExploratory;
   private final PlayApp app;
 
+  /** Whether the latest request of the live cluster is about a recorded run. */
+  private boolean isReplaying;
+
   /** The run of the latest transcript; null before the first. */
   private CheckedRun transcribed;
 
@@ -98,7 +101,7 @@ final class LearnerProgram {
   /** Returns a run's {@link Transcript}. All steps of a replay have the same run, and share one. */
   private Map<String, String> transcript(Plan plan, CheckedRun run) {
     if (run != transcribed) {
-      transcript = Transcript.of(plan, run);
+      transcript = Transcript.of(plan, run, isReplaying);
       transcribed = run;
     }
     return transcript;
@@ -106,6 +109,7 @@ final class LearnerProgram {
 
   /** Replays the reader's moves; see {@link PlayApp}. The action {@code save} adds a transcript. */
   String play(String request) {
+    isReplaying = Json.parse(request).path("recording").isString();
     return new String(app.answer(request.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
   }
 
@@ -208,7 +212,7 @@ final class LearnerProgram {
     shrunk.ifPresent(small -> json.put("size", small.headline()));
     Plan plan = run.record().plan().orElseThrow();
     if (isRunaway) {
-      json.put("loop", Transcript.of(plan, run).get("loop"));
+      json.put("loop", Transcript.of(plan, run, true).get("loop"));
     } else if (plan.options().nodes().size() <= PlayApp.MAX_NODES) {
       json.putObject("replay")
           .put("nodeCount", plan.options().nodes().size())

@@ -1,5 +1,6 @@
 package glomers.web;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
@@ -7,6 +8,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.WorkLimit;
 import glomers.bench.plan.Plan;
 import glomers.bench.play.Cutoff;
+import glomers.bench.play.FailureKinds;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
@@ -14,12 +16,12 @@ import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,20 +31,52 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Transcript implements ScriptGuest.Tap {
 
-  /** The page shows only this many lines from the end of a transcript. */
-  private static final int MAX_LINES = 200;
-
   /** The page gets the call stacks of this many messages from the start of a run. */
   private static final int MAX_MESSAGES = 20_000;
 
+  /** The moment that the cluster shows, and the end of the transcript, on the loop's clock. */
+  private final long shownNanos;
+
   private final long endNanos;
-  private final List<String> lines = new ArrayList<>();
+  private final LastLines lines = new LastLines();
+  private final LastLines laterLines = new LastLines();
 
   /** The call stack of each message, by sender and in the order of sending. */
   private final Map<String, Queue<String>> callStacks = new HashMap<>();
 
-  private Transcript(long endNanos) {
+  private Transcript(long shownNanos, long endNanos) {
+    this.shownNanos = shownNanos;
     this.endNanos = endNanos;
+  }
+
+  /** Creates an empty transcript that ends with the run's failure, if it has one. */
+  private static Transcript covering(Plan plan, CheckedRun run, boolean isRecorded) {
+    RunRecord record = run.record();
+    if (record.failure().isPresent()) {
+      return new Transcript(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+    long beganNanos = record.timing().beganNanos();
+    OptionalLong failed = lastCompletion(failingOperations(run));
+    if (!isRecorded) {
+      return new Transcript(beganNanos + plan.endNanos(), beganNanos + failed.orElse(0));
+    }
+    // A shrunk plan may end before its requests arrive, and the final reads come later still.
+    long endNanos = failed.orElse(lastCompletion(record.history()).orElse(plan.endNanos()));
+    return new Transcript(beganNanos + endNanos, beganNanos + endNanos);
+  }
+
+  /** Returns the operations that the page names when it explains a failure. */
+  private static List<Operation> failingOperations(CheckedRun run) {
+    if (!run.verdict().validity().isFailure()) {
+      return List.of();
+    }
+    return FailureKinds.malformedReply(run.verdict())
+        .map(Anomaly::operations)
+        .orElseGet(() -> run.record().history().stream().filter(run.trace()::shows).toList());
+  }
+
+  private static OptionalLong lastCompletion(List<Operation> operations) {
+    return operations.stream().mapToLong(Operation::completedNanos).max();
   }
 
   /**
@@ -51,8 +85,10 @@ final class Transcript implements ScriptGuest.Tap {
    * operations} by index. If the nodes ran away, {@code loop} is the call stack of a message that
    * they kept sending. A {@link RefusedRetry} also has a {@code loop}, and {@code retry} describes
    * it.
+   *
+   * @param isRecorded whether the plan is that of a check, rather than the reader's moves
    */
-  static Map<String, String> of(Plan plan, CheckedRun run) {
+  static Map<String, String> of(Plan plan, CheckedRun run, boolean isRecorded) {
     RunRecord record = run.record();
     Optional<RefusedRetry> retry =
         record.isRunaway() ? Optional.empty() : RefusedRetry.find(record);
@@ -62,18 +98,13 @@ final class Transcript implements ScriptGuest.Tap {
     long lastNanos =
         repeated.map(TracedMessage::sentNanos).orElse(0L) + record.timing().beganNanos();
     RunObserver cutoff = record.isRunaway() ? Cutoff.after(lastNanos) : RunObserver.NONE;
-    var transcript =
-        new Transcript(
-            record.failure().isPresent()
-                ? Long.MAX_VALUE
-                : record.timing().beganNanos() + plan.endNanos());
+    Transcript transcript = covering(plan, run, isRecorded);
     RunSpec.of(plan, new ScriptGuest.Program(transcript, WorkLimit.NONE)).run(cutoff);
 
-    List<String> all = transcript.lines;
     ObjectNode senders = transcript.senders(record);
     return Map.of(
         "transcript",
-        String.join("\n", all.subList(Math.max(0, all.size() - MAX_LINES), all.size())),
+        transcript.text(),
         "senders",
         Json.line(senders),
         "retry",
@@ -101,9 +132,18 @@ final class Transcript implements ScriptGuest.Tap {
     String node = world.output().name();
     if (sign.equals(CALL_STACKS)) {
       text.lines().forEach(callStacks.computeIfAbsent(node, _ -> new ArrayDeque<>())::add);
-    } else if (world.loop().nowNanos() <= endNanos) {
-      text.lines().forEach(line -> lines.add(node + " " + sign + " " + line));
+    } else if (world.loop().nowNanos() <= Math.max(shownNanos, endNanos)) {
+      LastLines part = world.loop().nowNanos() <= shownNanos ? lines : laterLines;
+      text.lines().forEach(line -> part.add(node + " " + sign + " " + line));
     }
+  }
+
+  private String text() {
+    return laterLines.isEmpty()
+        ? lines.text()
+        : lines.text()
+            + "\n\nWithout further moves, the run continues and fails:\n"
+            + laterLines.text();
   }
 
   /**

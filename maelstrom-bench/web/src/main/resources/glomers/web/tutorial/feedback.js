@@ -19,6 +19,11 @@ function drawFeedback() {
   if (isAwaited) {
     box.scrollIntoView({ block: "nearest" });
   }
+  drawGoal();
+}
+
+/** Shows whether the open screen's goal is reached. */
+function drawGoal() {
   byId("goal").classList.toggle("reached", isReached(current));
   byId("goal").querySelector("h2")?.replaceChildren(isReached(current) ? "Goal ✓" : "Goal");
 }
@@ -84,5 +89,5 @@ function describeFailure({ hints }, cause, kinds) {
   const kind = combination ?? kinds.find((candidate) => Object.hasOwn(hints, candidate));
   const hint = kind === undefined ? null : rendered("hint", `<b>Hint.</b> ${hints[kind]}`);
   hint?.setAttribute("data-kind", kind ?? "");
-  return [...withoutAnomalyNames(cause).split("\n").filter(Boolean).map((sentence) => paragraph(sentence.replace(/[^.]$/, "$&."))), hint];
+  return [...withoutAnomalyNames(cause).split("\n").filter(Boolean).map((sentence) => paragraph(Format.value(sentence.replace(/[^.]$/, "$&.")))), hint];
 }

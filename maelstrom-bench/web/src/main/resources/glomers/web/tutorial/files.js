@@ -125,11 +125,18 @@ async function openBundle(main, files) {
   }
 }
 
+/** @type {(file: File) => Promise<boolean>} */
+const isExport = async (file) => /\.json$/i.test(file.name) && file.size <= MAX_EXPORT_BYTES && Workspace.parseExport(await file.text()) !== undefined;
+
 /**
  * Opens files. If several may be the node, the reader chooses.
  * @param {[path: string, file: File][]} opened
  */
 async function openFiles(opened) {
+  if ((await Promise.all(opened.map(([, file]) => isExport(file)))).every(Boolean) && opened.length > 0) {
+    inform(paragraph(`${opened[0][0]} is an export of your work, not a program. Open it with File, “Import work…”.`));
+    return;
+  }
   if (isPlayed(current)) {
     inform(paragraph("This screen runs our program. Open your files on a screen on which you write code."));
     return;

@@ -7,6 +7,9 @@
 /** @type {Map<TutorialScreen, Attempt>} The checks in progress. */
 const attempts = new Map();
 
+/** A report quotes the program's output, which may be of any length. */
+const MAX_REPORT_CHARS = 50_000;
+
 /** One check of one version of a program. */
 class Attempt {
   #script;
@@ -101,7 +104,7 @@ class Attempt {
     if (line && this.screen === current) {
       complain(text, line);
     }
-    return paragraph(line ? `Line ${line}: ${text}` : text);
+    return paragraph(Format.value(line ? `Line ${line}: ${text}` : text));
   }
 
   /**
@@ -133,7 +136,7 @@ class Attempt {
   }
 
   /** @type {(text: string, isOpen?: boolean) => HTMLElement} */
-  static #report = (text, isOpen = false) => element("details", { open: isOpen }, element("summary", {}, "Full report"), element("pre", {}, text));
+  static #report = (text, isOpen = false) => element("details", { open: isOpen }, element("summary", {}, "Full report"), element("pre", {}, Format.value(text, MAX_REPORT_CHARS)));
 
   /**
    * Runs the screen's script on the program, and returns whether the program meets it. The cluster then shows the script's moves.
@@ -185,6 +188,9 @@ class Attempt {
 
   /** @param {Reply} failure the result of `runCases` */
   explainCase(failure) {
+    if (failure.transcript && this.screen === current) {
+      showFailedCase(this.text, failure.transcript);
+    }
     if (!this.#failEarly("Goal not reached", failure)) {
       this.fail("Goal not reached", this.#advise(failure), ...describeFailure(this.screen, failure.cause ?? "", failure.kinds ?? []));
     }

@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported adoptBench, answer, playSoon, restartCluster, showSolutionMoves, suspended */
+/* exported adoptBench, answer, playSoon, restartCluster, showFailedCase, showSolutionMoves, suspended */
 
 /* The cluster beside the editor, which runs the program while the reader types. */
 
@@ -22,11 +22,27 @@ const CAUSES_OF_MOVES = ["protocol", "loss", "duplication", "restart", "no-repli
 /** @type {Set<string>} The screens whose programs do not run by themselves, because they may have exhausted the memory. */
 const suspended = new Set();
 
+/** A cluster whose program counts as running until its view is painted, so that a tab that freezes meanwhile does not start it again. */
+class GuardedCluster extends Cluster {
+  /** @param {View} view */
+  async changed(view) {
+    const { id } = current;
+    workspace.setRunning(id, true);
+    try {
+      await super.changed(view);
+    } finally {
+      // A new size makes the cluster place its messages again, one frame later.
+      requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(() => workspace.setRunning(id, false))));
+    }
+  }
+}
+
 const figure = byId("own");
-const cluster = new Cluster(figure, { drawn: onClusterDrawn });
+const cluster = new GuardedCluster(figure, { drawn: onClusterDrawn });
 const { run } = cluster;
 const historyDiagram = new SequenceDiagram();
-byId("so-far").append(historyDiagram.box);
+const historyOmission = element("p", { class: "quiet" });
+byId("so-far").append(historyOmission, historyDiagram.box);
 
 /** @type {Bench | undefined} The worker that runs the cluster. */
 let bench;
@@ -149,17 +165,37 @@ figure.addEventListener("click", () => (isFollowingRun = true), { capture: true 
 
 /** @param {number} [selected] the line to mark; the latest message by default */
 function drawHistory(selected) {
-  const lines = historyLines(run).slice(-MAX_HISTORY_LINES);
+  const all = historyLines(run);
+  const lines = all.slice(-MAX_HISTORY_LINES);
+  historyOmission.textContent = describeOmitted(run.view, all.length - lines.length);
+  historyOmission.hidden = historyOmission.textContent === "";
   const index = selected ?? lines.findLastIndex(({ arrow }) => arrow !== "none");
   byId("so-far").hidden = lines.length === 0;
   historyDiagram.draw(lines, index, drawHistory);
   markSender(isFollowingRun || selected !== undefined ? lines[index] : undefined);
 }
 
-function onClusterDrawn() {
-  const { replay, choices, kept } = run.view;
-  byId("lines").textContent = kept.transcript ?? "";
+/** @type {{ program: string, transcript: string } | undefined} The test case that has failed, which the cluster cannot replay. */
+let shownCase;
+figure.addEventListener("click", () => (shownCase = undefined), { capture: true });
+
+/** Shows the messages and logs of the failed test case until the reader changes the program or uses the cluster, and otherwise the cluster's. */
+function drawTranscript() {
+  byId("lines").textContent = shownCase?.program === editor.getValue() ? shownCase.transcript : (run.view?.kept.transcript ?? "");
   byId("lines").scrollTop = byId("lines").scrollHeight;
+}
+// A closed fold cannot scroll.
+byId("transcript").ontoggle = drawTranscript;
+
+/** @type {(program: string, transcript: string) => void} */
+function showFailedCase(program, transcript) {
+  shownCase = { program, transcript: `The test case that failed:\n${transcript}` };
+  drawTranscript();
+}
+
+function onClusterDrawn() {
+  const { replay, choices } = run.view;
+  drawTranscript();
   byId("how").hidden = Boolean(replay);
   if (replay) {
     byId("so-far").hidden = true;
@@ -202,7 +238,7 @@ function useBench(worker, text) {
   }
   [bench, playedText] = [worker, text];
   worker.begin(current.test);
-  run.isBusy = false;
+  run.interrupt();
 }
 
 /**
@@ -213,6 +249,7 @@ function useBench(worker, text) {
  */
 async function adoptBench(worker, text, shown) {
   useBench(worker, text);
+  shownCase = undefined;
   // The last message of a script's moves is rarely the cause, so the editor stays at the reader's code.
   isFollowingRun = !Array.isArray(shown);
   if (Array.isArray(shown)) {
@@ -237,7 +274,8 @@ function restartCluster() {
   figure.setAttribute("aria-busy", "true");
   figure.classList.add("stale");
   byId("so-far").hidden = true;
-  byId("lines").textContent = "";
+  shownCase = undefined;
+  drawTranscript();
   if (suspended.has(current.id)) {
     suspend(current);
   }

@@ -17,9 +17,16 @@ function openScreen(screen) {
   drawTask(screen);
   showProgram(screen);
   complain();
-  drawContents();
+  drawProgress();
   drawFeedback();
   restartCluster();
+}
+
+/** Draws everything that depends on the reached goals, or on the programs of other screens. */
+function drawProgress() {
+  drawContents();
+  drawGoal();
+  byId("continue-own").toggleAttribute("disabled", lastOwnProgram(current) === undefined);
 }
 
 /** Opens the screen that the address names, or else the first whose goal is not reached. */
@@ -38,6 +45,7 @@ function openFromAddress() {
 function reloadProgram() {
   hideSolution();
   editor.load(storedProgram(current));
+  byId("origin").textContent = describeOrigin(current);
   playSoon();
 }
 
@@ -69,7 +77,7 @@ editor.onEdit = () => {
 
 workspace.onStatus = () => {
   byId("unsaved").hidden = workspace.isSaved;
-  drawContents();
+  drawProgress();
 };
 workspace.onExternalChange = (/** @type {string} */ id, /** @type {boolean} */ wasKept) => {
   SCREENS.filter((screen) => screen.id === id).forEach(outdate);

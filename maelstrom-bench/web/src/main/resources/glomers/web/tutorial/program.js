@@ -78,7 +78,6 @@ function showProgram(screen) {
   const [todo] = /\/\/ TODO.*/.exec(screen.start) ?? [];
   editor.reveal(Math.max(1, text.split("\n").findIndex((line) => todo && line.includes(todo))));
   byId("origin").textContent = describeOrigin(screen);
-  byId("continue-own").toggleAttribute("disabled", lastOwnProgram(screen) === undefined);
 }
 
 /**
@@ -96,10 +95,11 @@ function replaceProgram(text, reason) {
 
 /**
  * Shows a problem below its line if it has one, and otherwise below the editor. Without arguments, removes the problem.
- * @param {string} [text]
+ * @param {string} [problem]
  * @param {number} [line]
  */
-function complain(text = "", line = undefined) {
+function complain(problem = "", line = undefined) {
+  const text = Format.value(problem);
   const isMarked = editor.markProblem(text, line);
   byId("problem").classList.toggle("spoken", isMarked);
   byId("problem").textContent = isMarked ? `Line ${line}: ${text}` : text;

@@ -15,6 +15,9 @@ class Harness {
   static #TRACED_MESSAGES = 500;
   static #MAX_LAP = 4;
   static #MAX_BODY_CHARS = 90;
+  /** The limits of the transcript, which match those of `Transcript.java`. */
+  static #MAX_LINES = 200;
+  static #MAX_LINE_CHARS = 2_000;
   static #STEP_NANOS = 10_000;
   static #CLIENT_TIMEOUT_MILLIS = 5_000;
   static #WALL_CLOCK_NANOS = "1700000000000000000";
@@ -43,6 +46,9 @@ class Harness {
   #replies = new Map();
   /** @type {Map<string, string>} The latest known call stack of each type of message. */
   #callStacks = new Map();
+  /** @type {string[]} The latest lines that the nodes have received, sent and logged since `start`. */
+  #lines = [];
+  #lineCount = 0;
   #nanos = 0;
   #work = 0;
   #lastId = 0;
@@ -67,7 +73,9 @@ class Harness {
       // A case also fails if the reader's program lacks something that the case looks at.
       harness.#failure ??= { isFailure: true, cause: `The scenario could not continue (${error}).`, kinds: ["scenario"] };
     }
-    return JSON.stringify(harness.#failure ?? {});
+    const omitted = harness.#lineCount - harness.#lines.length;
+    const transcript = [...(omitted > 0 ? [`(earlier lines not shown: ${omitted.toLocaleString("en")})`] : []), ...harness.#lines].join("\n");
+    return JSON.stringify(harness.#failure ? { ...harness.#failure, transcript } : {});
   }
 
   /** The simulated time. */
@@ -85,6 +93,8 @@ class Harness {
     this.#names = Array.from({ length: count }, (_, index) => `n${index}`);
     this.#stores = new Map(["seq-kv", "lin-kv", "lww-kv"].map((name) => [name, new this.#Store(name !== "seq-kv")]));
     this.#inFlight = [];
+    this.#lines = [];
+    this.#lineCount = 0;
     this.#nodes.clear();
     (running ?? this.#names).forEach((name) => this.restart(name));
   }
@@ -117,7 +127,12 @@ class Harness {
     if (reply) {
       this.#transmit({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } });
     }
-    this.#nodes.get(dest)?.hear(`${JSON.stringify({ id: ++this.#lastId, src, dest, body })}\n`);
+    const node = this.#nodes.get(dest);
+    if (node) {
+      const input = `${JSON.stringify({ id: ++this.#lastId, src, dest, body })}\n`;
+      this.#record(dest, "→", input);
+      node.hear(input);
+    }
     return this.#step(dest);
   }
 
@@ -212,6 +227,16 @@ class Harness {
     this.require(found === wanted, `${description} ${found} instead of ${wanted}.`, kind);
   }
 
+  /** @type {(name: string, sign: string, text: string) => void} Adds the lines of one of a node's streams to the transcript. */
+  #record(name, sign, text) {
+    const lines = text.split("\n").filter(Boolean);
+    this.#lineCount += lines.length;
+    for (const line of lines.slice(-Harness.#MAX_LINES)) {
+      this.#lines.push(`${name} ${sign} ${line.length > Harness.#MAX_LINE_CHARS ? `${line.slice(0, Harness.#MAX_LINE_CHARS - 1)}…` : line}`);
+    }
+    this.#lines.splice(0, this.#lines.length - Harness.#MAX_LINES);
+  }
+
   /** @param {HarnessMessage} message */
   #transmit(message) {
     this.#inFlight.push({ message, dueNanos: this.#nanos + this.latencyMillis * 1e6 });
@@ -255,6 +280,8 @@ class Harness {
     }
     this.#nanos += Harness.#STEP_NANOS;
     node.goOn(this.#nanos);
+    this.#record(name, "#", node.errors);
+    this.#record(name, "←", node.output);
     if (node.end !== "") {
       this.require(this.allowsCrash, `${name} ${node.end}.`, "crash");
       this.#nodes.delete(name);

@@ -15,6 +15,10 @@ function nodejs(program, lineCount, prelude, parts) {
   /** The longest time for one thing, on the real clock; and where one took longer before. */
   const [MAX_MILLIS, MAX_MILLIS_AGAIN] = [1000, 200];
   const TURNS = 4096;
+  /** The limits for one step of a node. In a second, a loop can write more than the bench reads in a minute, or fill the memory with timers. */
+  const [MAX_WRITTEN_LINES, MAX_WRITTEN_CHARS, MAX_TIMERS] = [120_000, 20_000_000, 200_000];
+  /** Call stacks are slow to record, so only the first lines of a step have one. The others get line 0. */
+  const MAX_TRACED_LINES = 2_000;
   const TELL_MILLIS = 200;
   /** Thrown where a life ends, whatever the program catches. */
   const ENDED = {};
@@ -102,11 +106,15 @@ function nodejs(program, lineCount, prelude, parts) {
     beganMillis ??= realMillis();
     if (realMillis() - beganMillis > (hasHung ? MAX_MILLIS_AGAIN : MAX_MILLIS)) {
       hasHung = true;
-      endLine = place;
-      advice = { isFatal: true, lines: [place], text: "This code ran for a second without returning, so the node was stopped. A node cannot receive messages while it loops: end the loop, or wait with await or a timer." };
-      life.end = `hung${place ? ` in line ${place}` : ""} and was stopped`;
-      throw ENDED;
+      stopLoop(place, "ran for a second");
     }
+  };
+
+  const stopLoop = (place, what) => {
+    endLine = place;
+    advice = { isFatal: true, lines: [place], text: `This code ${what} without returning, so the node was stopped. A node cannot receive messages while it loops: end the loop, or wait with await or a timer.` };
+    life.end = `hung${place ? ` in line ${place}` : ""} and was stopped`;
+    throw ENDED;
   };
 
   // ------------------------------------------------------------------------------------------------------- promises
@@ -189,7 +197,7 @@ function nodejs(program, lineCount, prelude, parts) {
       if (state === "rejected" && this.#waiting.length === 0) {
         rejected.add(this);
       }
-      jobs.push(...this.#waiting);
+      this.#waiting.forEach((job) => jobs.push(job));
       this.#waiting = [];
     }
 
@@ -524,6 +532,10 @@ function nodejs(program, lineCount, prelude, parts) {
     inputs;
     #unread = "";
     #lastInput = "";
+    /** What the program has written to STDOUT since the last newline. */
+    #openLine = "";
+    #writtenLines = 0;
+    #timerCount = 0;
     #isInputClosed = false;
     #isExiting = false;
     #isEvaluating = false;
@@ -667,7 +679,7 @@ function nodejs(program, lineCount, prelude, parts) {
       scope.$turn = $turn;
       // The simulated timers throw their argument errors without a code.
       for (const name of ["setTimeout", "setInterval", "setImmediate"]) {
-        scope[name] = partial.timers[name] = new Proxy(scope[name], { apply: (start, _, [callback, ...words]) => (requireFunction("callback", callback), start(this.inputs?.continuing(callback) ?? callback, ...words)) });
+        scope[name] = partial.timers[name] = new Proxy(scope[name], { apply: (start, _, [callback, ...words]) => (requireFunction("callback", callback), this.#countTimer(), start(this.inputs?.continuing(callback) ?? callback, ...words)) });
       }
       // The simulated timers ignore the option `ref`.
       const sleeps = partial["timers/promises"];
@@ -708,17 +720,30 @@ function nodejs(program, lineCount, prelude, parts) {
       };
     }
 
+    #countTimer() {
+      if (++this.#timerCount > MAX_TIMERS) {
+        stopLoop(loopLine ?? lineIn(new Error()), "kept setting timers");
+      }
+    }
+
     /** Writes to `output` or `errors`. A program that has caught its end is heard no more. */
     #say(stream, text) {
       if (this.end === "") {
         stream === "output" && checkOutput(text, this.#lastInput);
         stream === "errors" && (advice ??= parts.adviseOnMissingHandler(text, this.#lastInput));
         if (stream === "output" && (this.#isTraced || this.inputs)) {
-          const count = (this.output.slice(this.output.lastIndexOf("\n") + 1) + text).match(/\S.*\n/g)?.length ?? 0;
-          this.callStacks += this.#isTraced ? `${linesIn(new Error())}\n`.repeat(count) : "";
+          const lines = text.split("\n");
+          lines[0] = this.#openLine + lines[0];
+          this.#openLine = lines.pop();
+          const count = lines.filter((line) => /\S/.test(line)).length;
+          this.callStacks += this.#isTraced ? `${this.#writtenLines < MAX_TRACED_LINES ? linesIn(new Error()) : 0}\n`.repeat(count) : "";
           this.inputs?.write(count);
         }
         this[stream] += text;
+        this.#writtenLines += text.endsWith("\n") ? 1 : 0;
+        if (this.#writtenLines > MAX_WRITTEN_LINES || this.output.length + this.errors.length > MAX_WRITTEN_CHARS) {
+          stopLoop(loopLine ?? lineIn(new Error()), stream === "output" ? "kept sending" : "kept logging");
+        }
       }
     }
 
@@ -776,7 +801,7 @@ function nodejs(program, lineCount, prelude, parts) {
       this.#startedNanos ??= now;
       life = this;
       this.isRunning = true;
-      turns = 0;
+      turns = this.#writtenLines = this.#timerCount = 0;
       beganMillis = loopLine = undefined;
       if (realMillis() - toldMillis > TELL_MILLIS) {
         toldMillis = realMillis();

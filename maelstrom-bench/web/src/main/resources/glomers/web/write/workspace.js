@@ -173,20 +173,28 @@ class Workspace {
   }
 
   /**
+   * Returns the contents of an export, or nothing if the text is anything else.
+   * @param {string} json
+   */
+  static parseExport(json) {
+    try {
+      const file = JSON.parse(json);
+      return file?.format === Workspace.#FORMAT ? file : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /**
    * Merges an export into the workspace. Programs that it replaces are kept as earlier versions.
    * @param {string} json
    * @returns {number} how many programs the export contains
    * @throws {Error} if the text is not an export; nothing is changed then
    */
   import(json) {
-    let file;
-    try {
-      file = JSON.parse(json);
-    } catch {
-      file = undefined;
-    }
+    const file = Workspace.parseExport(json);
     const programs = Object.entries(file?.programs ?? {}).filter(([number]) => this.#numbers.includes(number));
-    if (file?.format !== Workspace.#FORMAT || !Array.isArray(file.passed) || programs.some(([, text]) => typeof text !== "string")) {
+    if (!file || !Array.isArray(file.passed) || programs.some(([, text]) => typeof text !== "string")) {
       throw new Error("This file is not an export of this site. Choose a file that “Export all work” created.");
     }
     if (file.version !== 1) {

@@ -191,6 +191,38 @@ final class LostWorkTest {
   }
 
   @Test
+  void an_import_updates_the_goal_and_the_footer_of_the_open_screen() {
+    String export =
+        site.run(
+            "JSON.stringify({ ...JSON.parse(workspace.export()), reached: ['1'], programs: { 1: '// mine' } })");
+    assertThat(site.text("#origin")).isEqualTo("Starts from our code.");
+    site.run(CHOOSE_FILE, "import", "work.json", export, "1");
+    assertThat(site.text("#goal h2")).isEqualTo("Goal ✓");
+    assertThat(site.text("#origin")).isEmpty();
+  }
+
+  @Test
+  void another_tab_updates_the_goal_and_the_footer_of_the_open_screen() throws Exception {
+    String first = site.browser.openTab();
+    site.open("tutorial.html#1");
+    type("// second tab");
+    site.run("workspace.markReached(['1'])");
+    site.browser.switchTo(first);
+    site.await("#goal h2", "✓");
+    assertThat(program()).isEqualTo("// second tab");
+    assertThat(site.text("#origin")).isEmpty();
+  }
+
+  @Test
+  void opening_an_export_as_a_program_points_to_the_import() {
+    type("// mine");
+    String export = site.run("workspace.export()") + " ".repeat(300_000);
+    site.run(CHOOSE_FILE, "file", "work.json", export, "1");
+    assertThat(site.text("#notice")).contains("work.json is an export", "Import work…");
+    assertThat(program()).isEqualTo("// mine");
+  }
+
+  @Test
   void undo_reverts_a_reset_but_never_brings_back_another_screen() {
     String undo =
         "byId('code').dispatchEvent(new KeyboardEvent('keydown', { key: 'z', keyCode: 90, ctrlKey: true }))";

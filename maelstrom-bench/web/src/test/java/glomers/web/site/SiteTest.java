@@ -38,8 +38,8 @@ final class SiteTest {
           const end = decodeURIComponent(figure.dataset.run.replace("|/", ""));
           while (!decodeURIComponent(address()).endsWith(end)) {
             const before = address();
-            // A click has no effect during an animation.
-            await until(() => figure.querySelector(".next").click() ?? address() !== before);
+            figure.querySelector(".next").click();
+            await until(() => address() !== before);
           }
           looks.push(figure.dataset.look);
         }
@@ -76,13 +76,8 @@ final class SiteTest {
     assertThat(browser.evaluate("document.querySelector('.verdict').innerText").asString())
         .contains(
             "the network lost it. n0 sent nothing more to n2. If that message arrives, the same run passes.");
-    // A click has no effect during an animation.
-    browser.repeatUntil(
-        () -> look().equals("good"),
-        () -> {
-          browser.evaluate("document.querySelector('.next').click()");
-          Thread.sleep(50);
-        });
+    browser.evaluate("document.querySelector('.next').click()");
+    await("good");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -174,6 +169,21 @@ final class SiteTest {
         .containsSubsequence("Lesson 7 of 7", "Concepts", "Leader election", "Previous lesson")
         .doesNotContain("$ make", "Your turn");
     assertThat(count(".outline .passed")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "broadcast, 3e limits the messages",
+    "kafka-log, --max-stall 3",
+    "txn-rw-register, makes the bench check"
+  })
+  void a_sentence_that_introduces_a_command_is_followed_by_it(String lesson, String sentence)
+      throws InterruptedException {
+    browser.open(SITE.resolve(lesson).resolve("index.html"));
+    String following =
+        "[...document.querySelectorAll('main p')].find(p => p.textContent.includes('%s')).nextElementSibling.innerText";
+    assertThat(browser.evaluate(following.formatted(sentence)).asString())
+        .startsWith("Test it on the command line");
   }
 
   @Test

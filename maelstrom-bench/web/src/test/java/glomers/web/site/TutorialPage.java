@@ -1,5 +1,7 @@
 package glomers.web.site;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Page;
 import glomers.web.Programs;
 import java.io.IOException;
@@ -34,6 +36,19 @@ record TutorialPage(SiteBrowser site) {
   /** Replaces the program with some code and the helpers. */
   void write(String code) {
     site.run("editor.setValue(ourProgram(current, %s))", code);
+  }
+
+  /**
+   * Opens a screen, writes its solution with one part replaced, and waits until the cluster has run
+   * it.
+   */
+  void playReplaced(String screen, String part, String replacement) throws InterruptedException {
+    open(screen);
+    String solution = site.run("current.solution");
+    assertThat(solution).contains(part);
+    write(solution.replace(part, replacement));
+    site.run("playProgram(true)");
+    awaitCluster();
   }
 
   /** Opens the screen of a typical wrong solution, and writes that solution. */
