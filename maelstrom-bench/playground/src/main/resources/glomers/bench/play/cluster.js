@@ -68,8 +68,8 @@ const Address = {
     const isAboutMessage = ["arrive", "lose", "twice"].includes(act);
     const [, from, to, number, copy] = /^(.+):(.+?)\.(\d+)(\.copy)?$/.exec(first) ?? [];
     const message = from === undefined ? null : { kind: "HOLD", subject: `${from}>${to}`, number: Number(number), copy: copy ? 1 : 0 };
-    const isComplete = isAboutMessage === (message !== null) && ["all", "wait"].includes(act) === (first === "") && (act === "ask") === (verb !== undefined);
-    if (!isComplete || !/^(arrive|lose|twice|all|wait|ask|kill|cut)$/.test(act)) {
+    const isWellFormed = isAboutMessage === (message !== null) && ["all", "wait"].includes(act) === (first === "") && (act === "ask") === (verb !== undefined);
+    if (!isWellFormed || !/^(arrive|lose|twice|all|wait|ask|kill|cut)$/.test(act)) {
       throw new Error(`no choice: ${text}`);
     }
     const ask = verb === undefined ? null : { function: verb, input: JSON.parse(input.join("~")) };
