@@ -94,7 +94,7 @@ final class JournalHeader {
     writeSlot(slots[0] <= slots[1] ? 0 : 1);
   }
 
-  /** Records the same in both slots of a new file, which must be synced before it is renamed. */
+  /** Records a new file's length in both slots. The file must be synced before it is renamed. */
   void complete() throws IOException {
     writeSlot(0);
     writeSlot(1);

@@ -1,5 +1,9 @@
 package glomers.core.runtime.disk;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -7,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -46,25 +49,42 @@ record JournalLocation(Path file, Consumer<String> log) {
    */
   FileChannel open() throws IOException {
     Files.createDirectories(file.getParent());
-    if (Files.notExists(file)) {
-      if (hasArchive()) {
-        throw refusal(
-            "cannot use %s: it holds data, but its journal %s is missing. Restore the journal, or"
-                + " move the archive aside too if the node may start without its data",
-            archive(), file.getFileName());
+    while (true) {
+      if (Files.notExists(file)) {
+        requireNoArchive();
+        create();
       }
-      create();
-    } else if (Files.size(file) == 0) {
-      if (!isUnusedInEarlierFormat()) {
-        throw refusal("cannot use %s: it is empty. %s", file, JournalFile.REPAIR_ADVICE);
+      FileChannel journal = FileChannel.open(file, READ, WRITE);
+      if (lockOrAwait(journal, file)) {
+        if (journal.size() > 0) {
+          FileChannel.open(formatMarker(), CREATE, WRITE).close();
+          return journal;
+        }
+        try (journal) {
+          replaceEmptyJournal();
+        }
       }
-      create();
-      FileDisk.syncFolders(file); // the marker must not survive without the new file
     }
-    if (Files.notExists(formatMarker())) {
-      FileChannel.open(formatMarker(), StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+  }
+
+  private void requireNoArchive() {
+    if (hasArchive()) {
+      throw refusal(
+          "cannot use %s: it holds data, but its journal %s is missing. Restore the journal, or"
+              + " move the archive aside too if the node may start without its data",
+          archive(), file.getFileName());
     }
-    return lock(file);
+  }
+
+  private void replaceEmptyJournal() throws IOException {
+    // Another process may have replaced the file just before this one locked it.
+    if (Files.size(file) == 0 && !isUnusedInEarlierFormat()) {
+      throw refusal(
+          "cannot use %s: it is empty. If the node has never stored anything, delete it. %s",
+          file, JournalFile.REPAIR_ADVICE);
+    }
+    create();
+    FileDisk.syncFolders(file); // the marker must not survive without the new file
   }
 
   private boolean hasArchive() {
@@ -82,7 +102,7 @@ record JournalLocation(Path file, Consumer<String> log) {
   }
 
   private void create() throws IOException {
-    try (FileChannel created = lock(temporaryFile())) {
+    try (FileChannel created = openTemporaryFile()) {
       if (file.toFile().length() == 0) { // another process may have been faster
         Channels.newOutputStream(created.truncate(0)).write(JournalHeader.UNUSED_JOURNAL);
         install(created);
@@ -93,7 +113,7 @@ record JournalLocation(Path file, Consumer<String> log) {
   /** Opens and locks an empty temporary file. */
   FileChannel openReplacement() throws IOException {
     Files.deleteIfExists(temporaryFile());
-    return lock(temporaryFile());
+    return openTemporaryFile();
   }
 
   /** Syncs the temporary file, and gives it the journal's name. */
@@ -102,19 +122,26 @@ record JournalLocation(Path file, Consumer<String> log) {
     Files.move(temporaryFile(), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Opens and locks a file. A process that was just killed may still hold the lock. */
-  private FileChannel lock(Path path) throws IOException {
-    FileChannel opened =
-        FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  private FileChannel openTemporaryFile() throws IOException {
+    FileChannel opened = FileChannel.open(temporaryFile(), CREATE, READ, WRITE);
+    return lockOrAwait(opened, temporaryFile()) ? opened : openTemporaryFile();
+  }
+
+  /**
+   * Locks a file, unless another process holds the lock, such as one that was just killed. In that
+   * case, waits for that process and closes the file, which the process may have replaced.
+   *
+   * @return whether the file is still open, and locked
+   */
+  private boolean lockOrAwait(FileChannel opened, Path path) throws IOException {
     if (opened.tryLock() != null) {
-      return opened;
+      return true;
     }
     log.accept("waiting for another process to release " + path);
     try (opened) {
       opened.lock();
     }
-    return lock(path); // the other process may have replaced the file
+    return false;
   }
 
   private static UncheckedIOException refusal(String format, Object... arguments) {

@@ -242,6 +242,21 @@ final class FileDiskTest {
   }
 
   @Test
+  void an_unused_journal_of_an_earlier_format_is_replaced_only_once_its_process_has_released_it()
+      throws IOException {
+    disk.close();
+    Files.write(root.resolve(JOURNAL), new byte[0]);
+    Files.delete(root.resolve("data/n0.format"));
+    Files.writeString(root.resolve("data/n0.members"), "n0\n");
+    files.isLocked = true;
+    open();
+
+    assertThat(files.takeEvents())
+        .startsWith(new Event(Action.WAIT_FOR_LOCK, JOURNAL))
+        .contains(rename(SNAPSHOT));
+  }
+
+  @Test
   void a_stalled_reader_of_the_output_blocks_the_node() throws InterruptedException {
     int batches = 20;
     Semaphore reader = stallTheWriter();

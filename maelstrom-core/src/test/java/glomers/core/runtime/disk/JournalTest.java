@@ -160,6 +160,15 @@ class JournalTest {
   }
 
   @Test
+  void a_journal_that_has_lost_its_end_opens_once_its_header_has_been_removed() throws IOException {
+    sumAfter(1, 2, 4);
+    edit("(?s)\":4.*", "\0\0\0");
+    edit("(.*\n){3}", "");
+
+    assertThat(sumAfter()).isEqualTo(3);
+  }
+
+  @Test
   void a_node_that_has_stored_nothing_starts_again_in_any_cluster() throws IOException {
     sumAfter();
     Files.writeString(folder.resolve("n0.members"), "n0\nn1\n");
