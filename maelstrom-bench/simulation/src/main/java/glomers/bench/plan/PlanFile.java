@@ -27,7 +27,6 @@ import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -237,7 +236,7 @@ public final class PlanFile {
    * @throws PlanFormatException if the text is not a valid plan
    */
   public static Plan read(String text) {
-    return read(text.getBytes(StandardCharsets.UTF_8), _ -> {});
+    return read(text, _ -> {});
   }
 
   /**
@@ -248,18 +247,19 @@ public final class PlanFile {
    * @throws PlanFormatException if the file is not a valid plan
    */
   public static Plan read(Path file, Consumer<String> warnings) throws IOException {
-    return read(UserText.bytes(file), warnings);
+    return read(String.join("\n", UserText.lines(file)), warnings);
   }
 
-  static Plan read(byte[] bytes, Consumer<String> warnings) {
+  static Plan read(String text, Consumer<String> warnings) {
+    require(!text.isBlank(), "it is empty");
     JsonNode json;
     try {
-      json = Json.parse(bytes);
+      json = Json.parse(text);
     } catch (JacksonException e) {
       String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
-    require(!json.isNull() && !json.isMissingNode(), "it is empty");
+    require(!json.isNull(), "it is empty");
     requireElements(json);
     requireKnownKeys(json);
     try {

@@ -17,8 +17,11 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.workload.WorkloadKind;
 import glomers.bench.workload.Workloads;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -27,6 +30,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -158,8 +162,22 @@ final class PlanFileTest {
 
   private static List<String> warnings(String plan) {
     List<String> warnings = new ArrayList<>();
-    PlanFile.read(plan.getBytes(StandardCharsets.UTF_8), warnings::add);
+    PlanFile.read(plan, warnings::add);
     return warnings;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1f8b0800, decompress it",
+    "7b22e9223a317d, not UTF-8",
+    "efbbbf, it is empty",
+    "fffe, it is empty"
+  })
+  void the_error_for_a_compressed_misencoded_or_empty_file_names_the_cause(
+      String hex, String cause, @TempDir Path folder) throws IOException {
+    Path file = Files.write(folder.resolve("plan.json"), HexFormat.of().parseHex(hex));
+
+    assertThatThrownBy(() -> PlanFile.read(file, _ -> {})).hasMessageContaining(cause);
   }
 
   @ParameterizedTest
