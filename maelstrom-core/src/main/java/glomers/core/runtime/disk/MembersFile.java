@@ -16,14 +16,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import tools.jackson.core.ErrorReportConfiguration;
-import tools.jackson.core.JsonEncoding;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamWriteConstraints;
-import tools.jackson.core.io.ContentReference;
-import tools.jackson.core.io.IOContext;
-import tools.jackson.core.json.ByteSourceJsonBootstrapper;
-import tools.jackson.core.util.BufferRecycler;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
@@ -35,6 +30,13 @@ import tools.jackson.core.util.BufferRecycler;
  * {@code .members} files before starting the new cluster.
  */
 public final class MembersFile {
+
+  /**
+   * Decodes UTF-8 and UTF-16, because core has no library but Jackson. Without canonical names, a
+   * parser always wraps its bytes in a {@link Reader}.
+   */
+  private static final JsonFactory DECODER =
+      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES).build();
 
   private MembersFile() {}
 
@@ -89,25 +91,9 @@ public final class MembersFile {
   /** Returns no members for a journal of an earlier release, which did not record them. */
   private static List<String> read(Path file) throws IOException {
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    try (Reader text = decode(bytes)) {
-      return names(text.readAllLines().stream());
+    try (JsonParser parser = DECODER.createParser(ObjectReadContext.empty(), bytes)) {
+      return names(((Reader) parser.streamReadInputSource()).readAllLines().stream());
     }
-  }
-
-  /** Decodes text in UTF-8 or UTF-16 with Jackson's reader, so core needs no second library. */
-  private static Reader decode(byte[] bytes) {
-    var context =
-        new IOContext(
-            StreamReadConstraints.defaults(),
-            StreamWriteConstraints.defaults(),
-            ErrorReportConfiguration.defaults(),
-            new BufferRecycler(),
-            ContentReference.unknown(),
-            /* managedResource= */ false,
-            JsonEncoding.UTF8);
-    var source = new ByteSourceJsonBootstrapper(context, bytes, 0, bytes.length);
-    source.detectEncoding();
-    return source.constructReader();
   }
 
   /** Drops what an editor may add: spaces around a name, and blank lines. */
