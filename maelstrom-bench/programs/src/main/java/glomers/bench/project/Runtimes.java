@@ -231,6 +231,9 @@ public final class Runtimes implements Policy.Fallback {
 
   @Override
   public ProgramSource afterRefusal(Guest.Unsupported refusal) {
+    if (!refusal.allowsFallback()) {
+      throw refusal;
+    }
     // WebAssembly supports nothing that another simulator refuses during a run.
     targets.subList(1, targets.size()).remove(Target.WEBASSEMBLY);
     // Only loading a script reveals whether it runs with a prelude, or is traced already.

@@ -2,16 +2,21 @@ package glomers.bench.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import glomers.bench.fixture.TestResult;
 import glomers.bench.launch.BuiltProgram.InProcess;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.project.NamedFile;
+import glomers.bench.project.Runtimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +66,25 @@ final class RemovedMemberTest {
         .hasMessageContainingAll(error, "Rebuild it with the bench's version of maelstrom-core.");
   }
 
+  @Test
+  void the_program_is_not_moved_to_another_runtime() throws IOException {
+    compile(PROGRAM.replace("HANDLER", "GCounter.method();").replaceAll("MAIN|CONSTRUCTOR", ""));
+    var runtimes =
+        new Runtimes(
+            new NamedFile(folder),
+            _ -> built(),
+            List.of(),
+            NodeOptions.DEFAULTS,
+            Runtimes.Mode.ANY,
+            _ -> {});
+    Guest.Unsupported refusal =
+        catchThrowableOfType(
+            Guest.Unsupported.class,
+            () -> TestResult.of(runtimes.start(), "-w echo --node-count 1 --time-limit 1"));
+
+    assertThatThrownBy(() -> runtimes.afterRefusal(refusal)).isSameAs(refusal);
+  }
+
   private void compile(String program) throws IOException {
     Path core = Files.writeString(folder.resolve("GCounter.java"), OLDER_CORE);
     Path node = Files.writeString(folder.resolve("Old.java"), program);
@@ -70,7 +94,10 @@ final class RemovedMemberTest {
   }
 
   private ProgramSource load() {
-    var program = BuiltProgram.simulatedOnly(folder, new InProcess(List.of(folder), "Old"));
-    return new NodeLauncher(program, List.of(), NodeOptions.DEFAULTS).simulate();
+    return new NodeLauncher(built(), List.of(), NodeOptions.DEFAULTS).simulate();
+  }
+
+  private BuiltProgram built() {
+    return BuiltProgram.simulatedOnly(folder, new InProcess(List.of(folder), "Old"));
   }
 }

@@ -145,6 +145,7 @@ public interface Guest {
 
     private final String reason;
     private String remedy = "";
+    private boolean allowsFallback = true;
 
     public Unsupported(String explanation) {
       super(explanation);
@@ -171,6 +172,19 @@ public interface Guest {
       var refusal = new Unsupported(reason, "To simulate it, " + remedy + ".");
       refusal.remedy = remedy;
       return refusal;
+    }
+
+    /**
+     * Creates a refusal that ends the command, instead of moving the program to another runtime.
+     */
+    public static Unsupported withoutFallback(String reason, String advice) {
+      var refusal = new Unsupported(reason, advice);
+      refusal.allowsFallback = false;
+      return refusal;
+    }
+
+    public boolean allowsFallback() {
+      return allowsFallback;
     }
 
     /** Returns the change after which the same runtime accepts the program, if one is known. */

@@ -80,7 +80,8 @@ final class LoadedGuest extends JavaGuest {
       environment.run(step);
     } catch (IncompatibleClassChangeError | NoClassDefFoundError e) {
       if (String.valueOf(e.getMessage()).replace('/', '.').contains("glomers.core.")) {
-        throw new Unsupported("The program failed with " + e, LoadedProgram.REBUILD_ADVICE);
+        throw Unsupported.withoutFallback(
+            "The program failed with " + e, LoadedProgram.REBUILD_ADVICE);
       }
       throw e;
     }
