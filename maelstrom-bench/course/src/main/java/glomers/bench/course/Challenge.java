@@ -103,6 +103,14 @@ public record Challenge(
   private static final int FEW_WRITES_SEEDS = 10;
 
   /**
+   * Gives the scenario the round trips of a real machine, whereas a simulation without latency has
+   * much shorter ones. That exposes a timer whose read and write of a key race with the key's
+   * owner.
+   */
+  private static final Settings SLOW_SERVICE =
+      Settings.NONE.with(LATENCY, 2).with(NEMESIS, Set.of());
+
+  /**
    * Keeps a partition in place under the scenario's own load, which exposes a backlog that outgrows
    * a message long before the scenario does.
    */
@@ -227,6 +235,9 @@ public record Challenge(
           kind.isTransactional()
               ? List.of(shortened(given, BACKLOG))
               : Collections.nCopies(PARTITION_SEEDS, shortened(given, LONG_PARTITION)));
+    }
+    if (kind.isCounter() && hasPeers) {
+      runs.add(shortened(given, SLOW_SERVICE));
     }
     return runs;
   }

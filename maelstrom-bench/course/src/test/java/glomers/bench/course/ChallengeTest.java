@@ -135,6 +135,15 @@ final class ChallengeTest {
   }
 
   @Test
+  void a_counters_last_quick_run_has_the_scenarios_load_and_a_slower_service() {
+    TestOptions slow = challenge("4").quickRunsOfSimulation(Settings.NONE).getLast().toOptions();
+
+    assertThat(slow.load().rate()).isEqualTo(100);
+    assertThat(slow.load().timeLimitSeconds()).isEqualTo(20);
+    assertThat(slow.adversity().latency().meanMillis()).isEqualTo(2);
+  }
+
+  @Test
   void a_simulation_of_several_nodes_has_a_second_quick_run_whose_seed_preempts_threads() {
     assertThat(challenge("3b").quickRunsOfSimulation(Settings.NONE)).hasSize(2);
     assertThat(challenge("3a").quickRunsOfSimulation(Settings.NONE)).hasSize(1);

@@ -159,8 +159,8 @@ final class Cluster {
     long pauseNanos = run.decisions.about(Decisions.ALL_NODES).decide(Kind.START, 1, 0, 0, pause);
     for (String name : nodes.keySet()) {
       long delayNanos = pauseNanos + run.decisions.about(name).decide(Kind.START, 1, 0, 0, lag);
-      if (delayNanos
-          == 0) { // a timer would change the order of simultaneous events in stored plans
+      // A timer of 0 would change the order of simultaneous events in stored plans.
+      if (delayNanos == 0) {
         sendAll(name, setupCalls, onSetUp);
       } else {
         run.loop.after(delayNanos, () -> sendAll(name, setupCalls, onSetUp));
