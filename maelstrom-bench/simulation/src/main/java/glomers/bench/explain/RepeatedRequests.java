@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Distinguishes a client's retries from the requests that nodes forward under the client's name.
+ * Only the runs of Maelstrom and of earlier releases have the latter, because they do not record
+ * who wrote a message.
  */
 final class RepeatedRequests {
 

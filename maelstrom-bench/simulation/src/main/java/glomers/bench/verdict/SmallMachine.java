@@ -7,6 +7,8 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.RunRecord;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -114,7 +116,13 @@ public final class SmallMachine {
   private static Optional<Diagnostic> unfinishedStart(int nodes, RunRecord run, double busyPart) {
     Set<String> running = new HashSet<>();
     run.logs().lines().forEach(line -> running.add(line.node()));
-    run.messages().forEach(message -> running.add(message.src()));
+    for (TracedMessage message : run.messages()) {
+      // If a node forgets to swap src and dest, an older run records only its dest.
+      running.add(
+          Packet.isClient(message.src()) && message.json().contains("_ok\"")
+              ? message.dest()
+              : message.src());
+    }
     if (nodes == 1
         || !run.failure().orElseThrow().ended().isEmpty()
         || running.containsAll(run.options().nodes())) {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.CheckedRun;
 import java.util.HashSet;
 import java.util.List;
@@ -35,11 +37,29 @@ final class RepeatedRequestsTest {
   }
 
   private static List<RepeatedRequests.Kind> kinds(String options, Consumer<SmallNode> rules) {
+    RunRecord record =
+        CheckedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
+            .record();
+    List<TracedMessage> messages =
+        record.messages().stream().map(RepeatedRequestsTest::withoutSender).toList();
     var run =
         new RecordQueries(
-            CheckedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
-                .record());
+            RunRecord.ofEvents(
+                record.options(), record.history(), record.faults(), messages, record.failure()));
     return run.messages().flatMap(message -> run.repetitionOf(message).stream()).toList();
+  }
+
+  /** Returns a message as Maelstrom records it. */
+  private static TracedMessage withoutSender(TracedMessage one) {
+    return new TracedMessage(
+        one.id(),
+        one.namedSrc(),
+        one.dest(),
+        one.sentNanos(),
+        one.fate(),
+        one.endNanos(),
+        one.isCopy(),
+        one.json());
   }
 
   private static void forward(SmallNode node, String client, String dest, JsonNode body) {
