@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -52,7 +53,7 @@ record JournalLocation(Path file, Consumer<String> log) {
     while (true) {
       if (Files.notExists(file)) {
         requireNoArchive();
-        create();
+        createIf(() -> Files.notExists(file));
       }
       FileChannel journal = FileChannel.open(file, READ, WRITE);
       if (lockOrAwait(journal, file)) {
@@ -83,7 +84,7 @@ record JournalLocation(Path file, Consumer<String> log) {
           "cannot use %s: it is empty. If the node has never stored anything, delete it. %s",
           file, JournalFile.REPAIR_ADVICE);
     }
-    create();
+    createIf(() -> file.toFile().length() == 0);
     FileDisk.syncFolders(file); // the marker must not survive without the new file
   }
 
@@ -101,9 +102,10 @@ record JournalLocation(Path file, Consumer<String> log) {
         && (!hasArchive() || Files.exists(temporaryFile()));
   }
 
-  private void create() throws IOException {
+  /** Tests the condition under a lock, because another process may have been faster. */
+  private void createIf(BooleanSupplier isStillNeeded) throws IOException {
     try (FileChannel created = openTemporaryFile()) {
-      if (file.toFile().length() == 0) { // another process may have been faster
+      if (isStillNeeded.getAsBoolean()) {
         Channels.newOutputStream(created.truncate(0)).write(JournalHeader.UNUSED_JOURNAL);
         install(created);
       }
