@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +69,10 @@ record BuildRecord(Map<Path, Source> sources, Map<Path, Long> outputs) {
   /** Returns whether a tool that compares times would see that a source needs to be compiled. */
   boolean isOlderThan(Source source) {
     return outputs.values().stream().allMatch(nanos -> nanos < source.modifiedNanos());
+  }
+
+  List<Path> outputsOlderThan(long nanos) {
+    return outputs.keySet().stream().filter(file -> outputs.get(file) < nanos).toList();
   }
 
   static Collection<Path> union(Collection<Path> some, Collection<Path> others) {

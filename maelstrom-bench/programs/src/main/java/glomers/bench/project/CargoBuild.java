@@ -126,14 +126,16 @@ final class CargoBuild implements IncrementalBuild.Tool {
   @Override
   public List<OwnPackage> packages() {
     List<OwnPackage> packages = new ArrayList<>();
-    ownPackages.forEach((directory, id) ->
-        packages.add(
-            new OwnPackage(
-                String.join(" ", "Cargo", targetDirectory.toString(), id, options.toString()),
-                sourcesOf(directory),
-                _ -> true,
-                outputsOf(directory),
-                () -> clean(directory))));
+    ownPackages
+        .keySet()
+        .forEach(directory ->
+            packages.add(
+                new OwnPackage(
+                    "Cargo " + directory + " in " + targetDirectory + options,
+                    sourcesOf(directory),
+                    _ -> true,
+                    outputsOf(directory),
+                    () -> clean(directory))));
     return packages;
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -108,7 +109,7 @@ final class IncrementalBuild {
         MAX_BUILDS, changed.getFirst(), ChoiceFile.NAME);
   }
 
-  /** Runs the tool, and returns the sources that changed meanwhile. */
+  /** Runs the tool, and returns the files that make another build necessary. */
   private List<Path> buildOnce() throws IOException {
     Map<String, BuildRecord> atStart = new HashMap<>();
     Map<String, BuildRecord> kept = new HashMap<>();
@@ -124,6 +125,7 @@ final class IncrementalBuild {
       }
       atStart.put(own.key(), new BuildRecord(sources, keepsOutput ? last.outputs() : Map.of()));
     }
+    long startNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     try {
       tool.run();
     } catch (ProjectException e) {
@@ -134,17 +136,35 @@ final class IncrementalBuild {
     List<Path> changes = new ArrayList<>();
     for (OwnPackage own : tool.packages()) {
       BuildRecord start = atStart.getOrDefault(own.key(), BuildRecord.NONE);
-      Map<Path, Source> sources = start.currentSources(own.sources());
-      List<Path> ownChanges =
-          differences(start.sources(), sources).stream()
-              .filter(file -> !isRewrittenByBuild(file, start.sources(), sources))
-              .toList();
-      if (ownChanges.isEmpty()) {
-        write(own.key(), new BuildRecord(sources, start.currentOutputs(own.outputs())));
+      var end =
+          new BuildRecord(start.currentSources(own.sources()), start.currentOutputs(own.outputs()));
+      List<Path> doubts = new ArrayList<>(changedSources(start, end, startNanos));
+      if (kept.containsKey(own.key())) {
+        // The learner's own build may have compiled a target that the bench has never built.
+        end.outputsOlderThan(startNanos).stream()
+            .filter(output -> !start.outputs().containsKey(output))
+            .forEach(doubts::add);
       }
-      changes.addAll(ownChanges);
+      if (doubts.isEmpty()) {
+        write(own.key(), end);
+      }
+      changes.addAll(doubts);
     }
     return changes;
+  }
+
+  /** Returns the sources of which the tool may have read another version. */
+  private List<Path> changedSources(BuildRecord start, BuildRecord end, long startNanos) {
+    boolean isAllCompiled = end.outputsOlderThan(startNanos).isEmpty();
+    Predicate<Path> isOnlyRevealed =
+        file ->
+            isAllCompiled
+                && !start.sources().containsKey(file)
+                && end.sources().get(file).statusChangedNanos() < startNanos;
+    return differences(start.sources(), end.sources()).stream()
+        .filter(isOnlyRevealed.negate())
+        .filter(file -> !isRewrittenByBuild(file, start.sources(), end.sources()))
+        .toList();
   }
 
   private static boolean mayKeepOutput(OwnPackage own, BuildRecord last, Map<Path, Source> now) {

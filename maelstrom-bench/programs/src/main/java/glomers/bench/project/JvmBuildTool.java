@@ -31,7 +31,7 @@ enum JvmBuildTool {
       String maven = wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn");
       var build = new MavenBuild(module, root, maven, javaHome, builder);
       IncrementalBuild.run(root, build, builder);
-      return Result.of(javaHome, build.classPath(), List.of(), root, configuration);
+      return Result.of(javaHome, MavenBuild.classPathOf(module), List.of(), root, configuration);
     }
   },
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,8 @@ record MavenBuild(Path module, Path root, String maven, Path javaHome, Builder b
       "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:list";
 
   private static final String LIST_FILE = "target/maelstrom-bench.dependencies";
+  private static final String COMPILED_SOURCES =
+      "target/maven-status/maven-compiler-plugin/compile/default-compile/inputFiles.lst";
   private static final String CLASSES = "target/classes";
 
   /** These markers would keep Maven from unpacking a dependency into the classes again. */
@@ -50,38 +53,46 @@ record MavenBuild(Path module, Path root, String maven, Path javaHome, Builder b
         root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
   }
 
-  /** Returns the class path that the last build has listed. */
-  String classPath() {
+  /** Returns the class path that the last build has listed for a module. */
+  static String classPathOf(Path module) {
     String dependencies = JvmBuildTool.classPathOf(SourceTree.text(module.resolve(LIST_FILE)));
     return module.resolve(CLASSES) + File.pathSeparator + dependencies;
   }
 
-  /** Returns the modules whose output is on the class path. */
   @Override
   public List<OwnPackage> packages() {
-    List<Path> modules =
-        Stream.of(classPath().split(File.pathSeparator))
-            .map(Path::of)
-            .filter(entry -> entry.getNameCount() > 2 && entry.getParent().endsWith("target"))
-            .map(entry -> entry.getParent().getParent())
-            .filter(directory -> Files.exists(directory.resolve("pom.xml")))
-            // A project of one module may refer to another project's jar, which it does not build.
-            .filter(directory -> JvmBuildTool.mavenRoot(directory).equals(root))
-            .distinct()
-            .toList();
-    // Maven may not recompile a module whose dependency was compiled by an earlier command.
-    return modules.stream()
-        .map(each -> describe(each, each.equals(module) ? modules : List.of(each)))
+    return modulesUsedBy(module).map(this::describe).toList();
+  }
+
+  /** Returns the modules whose output is on a module's class path, including that module. */
+  private Stream<Path> modulesUsedBy(Path user) {
+    return Stream.of(classPathOf(user).split(File.pathSeparator))
+        .map(Path::of)
+        .filter(entry -> entry.getNameCount() > 2 && entry.getParent().endsWith("target"))
+        .map(entry -> entry.getParent().getParent())
+        .filter(directory -> Files.exists(directory.resolve("pom.xml")))
+        // A POM may refer to the jar of another project, which this command does not build.
+        .filter(directory -> JvmBuildTool.mavenRoot(directory).equals(root))
+        .distinct();
+  }
+
+  /** Includes the sources outside {@code src/main} that the last compilation has listed. */
+  private static List<Path> sourcesOf(Path module) {
+    Stream<Path> compiled =
+        SourceTree.text(module.resolve(COMPILED_SOURCES))
+            .lines()
+            .map(line -> Path.of(line).normalize())
+            .filter(file -> file.isAbsolute() && !file.startsWith(module.resolve("target")));
+    return Stream.concat(SourceTree.allFiles(module.resolve("src/main")).stream(), compiled)
         .toList();
   }
 
-  private static OwnPackage describe(Path module, List<Path> inputModules) {
+  /** Maven may not recompile a module whose dependency was compiled by an earlier command. */
+  private OwnPackage describe(Path module) {
     return new OwnPackage(
         "Maven " + module,
-        inputModules.stream()
-            .flatMap(input -> SourceTree.allFiles(input.resolve("src/main")).stream())
-            .toList(),
-        file -> file.startsWith(module.resolve("src")),
+        modulesUsedBy(module).flatMap(used -> sourcesOf(used).stream()).toList(),
+        Set.copyOf(sourcesOf(module))::contains,
         SourceTree.allFiles(module.resolve(CLASSES)).stream()
             .filter(file -> SourceTree.extension(file).equals("class"))
             .toList(),
@@ -92,7 +103,7 @@ record MavenBuild(Path module, Path root, String maven, Path javaHome, Builder b
     try {
       FileTree.delete(folder);
     } catch (IOException e) {
-      throw new ProjectException("Cannot delete %s: %s. Clean the project.", folder, e);
+      throw new ProjectException("Cannot delete %s: %s. Run mvn clean.", folder, e);
     }
   }
 }

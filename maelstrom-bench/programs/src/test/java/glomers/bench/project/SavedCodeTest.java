@@ -120,6 +120,22 @@ final class SavedCodeTest {
   }
 
   @Test
+  void a_binary_that_only_the_learner_has_built_is_built_again() throws IOException {
+    assumeInstalled("cargo");
+    repository.write("Cargo.toml", MANIFEST.formatted("nodes", ""));
+    repository.write("src/bin/echo.rs", "fn main() {}");
+    buildAndRun("1");
+    repository.write("src/bin/broadcast.rs", "fn main() { print!(\"experiment\") }");
+    FileTime backupTime = timeOf("src/bin/broadcast.rs");
+    TestPrograms.output(new ProcessBuilder("cargo", "build").directory(repository.root().toFile()));
+
+    Path restored = repository.write("src/bin/broadcast.rs", "fn main() { print!(\"backup\") }");
+    Files.setLastModifiedTime(restored, backupTime);
+
+    assertThat(buildAndRun("3a")).isEqualTo("backup");
+  }
+
+  @Test
   void a_backup_of_a_file_that_rust_includes_is_built() throws IOException {
     assumeInstalled("cargo");
     repository.write("echo/Cargo.toml", MANIFEST.formatted("echo", ""));
