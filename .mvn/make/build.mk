@@ -20,9 +20,11 @@ BUILT := $(addprefix target/built-,bench $(MODULES))
 .PHONY: $(BUILT)
 
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(foreach dir,maelstrom-core maelstrom-core/codecs,$(dir)/pom.xml $(dir)/src/main)
-# The playground includes the lessons. The pattern leaves out the module web.
-BENCH_SOURCES := maelstrom-bench/pom.xml $(addprefix maelstrom-bench/[!w]*/,pom.xml src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
+# The playground includes the lessons. The shell lists the modules, because the wildcard function of make 3.81 can crash.
+BENCH_MODULES := $(filter-out %/web,$(shell echo maelstrom-bench maelstrom-bench/*))
+BENCH_SOURCES := $(BENCH_MODULES:%=%/pom.xml) $(BENCH_MODULES:%=%/src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
 
+# `make --always-make` deletes the records.
 always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)
 environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES MVN,$(name)=$(call quoted,$($(name))))
 build-programs = @$(always-make) $(environment) WRAP_PROSE=$(call quoted,$(wrap-prose)) sh .mvn/scripts/build.sh $(1)

@@ -16,10 +16,13 @@ is-bench = $(shell head -n 200 "$$(command -v $(quoted))" 2> /dev/null | grep -a
 on-bench = $(or $(findstring $(notdir $(BENCH)),$(HARNESS)),$(call is-bench,$(HARNESS)))
 HARNESS_NAME = $(if $(on-bench),the test bench,Maelstrom at $(HARNESS))
 
-# Maelstrom's script runs the `java` on the PATH. There may be none, or only the stub of macOS, which needs JAVA_HOME.
+# Maelstrom's script runs the `java` on the PATH. There may be none, or only the stub of macOS, which needs JAVA_HOME
+# if no JDK is registered with the system.
 ifneq ($(and $(JDK),$(MAELSTROM)$(INSTALLED_MAELSTROM)),)
 export PATH := $(PATH):$(JDK)/bin
+ifneq ($(shell [ ! -x /usr/libexec/java_home ] || /usr/libexec/java_home > /dev/null 2>&1 || echo none),)
 export JAVA_HOME := $(or $(JAVA_HOME),$(JDK))
+endif
 endif
 
 # Stops if the test tool is missing, or a program that the tool needs for the given flags.

@@ -8,11 +8,13 @@ on_files() {
 }
 
 checksum() { on_files "$1" cksum | LC_ALL=C sort | cksum; }
-is_up_to_date() { [ -f "$record" ] && [ "$(checksum "$sources" && checksum "$outputs")" = "$(cat "$record")" ]; }
+is_up_to_date() { [ -s "$record" ] && [ "$(checksum "$sources" && checksum "$outputs")" = "$(cat "$record")" ]; }
 begin_build() { mkdir -p "${record%/*}" && checksum "$sources" > "$record.start"; }
 
-# Checksums miss an edit that was undone, so nothing is recorded if a source has a later status change time than the start.
+# Checksums miss an edit that was undone. The record stays empty if a source's status change time lies between the start and now.
 end_build() {
-  newest=$(on_files "$sources" sh -c 'LC_ALL=C ls -Lct "$@" | head -n 1' sh "./$record.start" | sort -u)
-  if [ "$newest" = "./$record.start" ]; then cat "$record.start" && checksum "$outputs"; fi > "$record"
+  [ -f "$record.start" ] && : > "$record" || return 0
+  next_older='LC_ALL=C QUOTING_STYLE=literal ls -Lct "$@" | grep -A 1 -Fx "$1"'
+  on_files "$sources" sh -c "$next_older" sh "./$record" "./$record.start" | grep -qvF "./$record" ||
+    { cat "$record.start" && checksum "$outputs"; } > "$record"
 }
