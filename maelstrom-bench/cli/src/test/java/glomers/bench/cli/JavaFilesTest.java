@@ -87,6 +87,20 @@ final class JavaFilesTest {
         .doesNotContain("as processes");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"test --simulate --time-limit 1 %s -- --data data", "swarm --runs 1 %s"})
+  void a_node_that_needs_its_simulated_disk_or_its_guarantees_stays_in_the_bench(String command)
+      throws Exception {
+    Files.writeString(folder.resolve("Node.java"), NODE.formatted(LOGS));
+
+    BenchCli bench =
+        BenchCli.inOwnJvm(
+            folder, Map.of(), command.formatted("-w echo --bin Node.java --seed 1 --no-store"));
+
+    assertThat(bench.out() + bench.err()).doesNotContain("its own files");
+    assertThat(folder.resolve("log")).isNotEmptyFile();
+  }
+
   @Test
   void a_node_that_only_reads_or_wraps_a_stream_stays_in_the_bench() throws Exception {
     String onStart =

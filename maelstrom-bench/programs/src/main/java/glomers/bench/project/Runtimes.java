@@ -16,6 +16,7 @@ import glomers.bench.node.jvm.LoadedProgram;
 import glomers.bench.plan.Plan;
 import glomers.bench.runner.Policy;
 import glomers.bench.text.PlainText;
+import glomers.core.node.Journal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,9 +134,7 @@ public final class Runtimes implements Policy.Fallback {
     allowFileWrites();
   }
 
-  /**
-   * Keeps a Java node that writes files inside the bench, for a run that cannot change its runtime.
-   */
+  /** Keeps a Java node that writes files inside the bench, for runs that depend on that runtime. */
   public void allowFileWrites() {
     allowsFileWrites = true;
   }
@@ -221,7 +220,8 @@ public final class Runtimes implements Policy.Fallback {
 
   /** Lets a Java node inside the bench write files only if no other runtime can do better. */
   private Supplier<FileAccess> fileAccess() {
-    if (allowsFileWrites || !canMoveToOwnJvm()) {
+    // Only inside the bench does a journal get its simulated disk.
+    if (allowsFileWrites || arguments.contains(Journal.OPTION) || !canMoveToOwnJvm()) {
       return () -> FileAccess.UNRESTRICTED;
     }
     FileAccess withoutTracing =

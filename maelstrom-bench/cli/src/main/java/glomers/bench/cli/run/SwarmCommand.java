@@ -8,6 +8,7 @@ import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SearchRun;
+import glomers.bench.project.Runtimes;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.text.PlainText;
 import java.util.Optional;
@@ -65,7 +66,15 @@ public final class SwarmCommand extends Subcommand {
             coverage,
             sweeping);
 
-    return exitStatusOfMany(
-        search.perform(session, flags, flags.given(), flags::runtimes, _ -> {}));
+    return exitStatusOfMany(search.perform(session, flags, flags.given(), this::runtimes, _ -> {}));
+  }
+
+  /**
+   * Only a Java node inside the bench declares its guarantees, which choose the search's faults.
+   */
+  private Runtimes runtimes() {
+    Runtimes runtimes = flags.runtimes();
+    runtimes.allowFileWrites();
+    return runtimes;
   }
 }
