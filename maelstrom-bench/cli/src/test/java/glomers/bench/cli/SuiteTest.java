@@ -120,6 +120,20 @@ final class SuiteTest {
         .contains("1 of 3 valid and within their limits");
   }
 
+  @Test
+  void limits_are_checked_although_a_users_file_has_the_name_latest() throws IOException {
+    Path store = Files.createDirectories(directory.resolve("st"));
+    Files.writeString(store.resolve("latest"), "notes");
+    String options = " --node-count 1 --time-limit 1 --rate 20 --store " + store;
+    String scenario = "echo | -w echo --bin " + program("a", ShellNode.echo()) + options;
+
+    BenchCli bench =
+        BenchCli.runProcesses("suite " + list(scenario + " | --messages-per-operation 1"));
+
+    assertThat(bench.out()).containsPattern("\\| echo +\\| VALID +\\| +0.00 ");
+    assertThat(store.resolve("latest")).hasContent("notes");
+  }
+
   private Path program(String name, String script) throws IOException {
     return ShellNode.write(Files.createDirectories(directory.resolve(name)), script);
   }

@@ -23,6 +23,7 @@ import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
+import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
 import glomers.bench.suite.Scenario;
 import glomers.bench.suite.SuiteTable;
@@ -40,6 +41,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -201,13 +203,16 @@ public final class SuiteCommand extends Subcommand {
       }
       print(scenario.name());
       Limits limits = limits(scenario);
-      Path latest = store(scenario).resolve("latest");
-      Optional<Path> before = target(latest);
+      Path store = store(scenario);
+      Set<Path> earlier = Set.copyOf(RunFolder.all(store));
       long startNanos = System.nanoTime();
       Validity validity = test(command, scenario);
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       RunMetrics metrics = RunMetrics.NONE;
-      Optional<Path> folder = target(latest).filter(after -> !before.equals(Optional.of(after)));
+      Optional<Path> folder =
+          RunFolder.all(store).stream()
+              .filter(run -> !earlier.contains(run))
+              .max(Comparator.comparing(Path::getFileName));
       if (folder.isPresent()) {
         try {
           metrics = StoredRun.metrics(folder.get());
@@ -242,15 +247,6 @@ public final class SuiteCommand extends Subcommand {
       throw new UsageException(
           "Cannot run %s: %s. Correct --harness, or leave it out.",
           program.getFirst(), e.getMessage());
-    }
-  }
-
-  /** Returns the target of the symbolic link, or empty if it does not exist. */
-  private static Optional<Path> target(Path latest) {
-    try {
-      return Optional.of(latest.toRealPath());
-    } catch (IOException e) {
-      return Optional.empty();
     }
   }
 
