@@ -88,17 +88,31 @@ final class JavaFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"test --simulate --time-limit 1 %s -- --data data", "swarm --runs 1 %s"})
+  @ValueSource(
+      strings = {
+        "test --simulate --time-limit 1 -w echo --bin %s -- --data data",
+        "swarm --runs 1 -w echo --bin %s",
+        "1 %s --deep --time 1"
+      })
   void a_node_that_needs_its_simulated_disk_or_its_guarantees_stays_in_the_bench(String command)
       throws Exception {
     Files.writeString(folder.resolve("Node.java"), NODE.formatted(LOGS));
 
     BenchCli bench =
-        BenchCli.inOwnJvm(
-            folder, Map.of(), command.formatted("-w echo --bin Node.java --seed 1 --no-store"));
+        BenchCli.inOwnJvm(folder, Map.of(), command.formatted("Node.java --seed 1 --no-store"));
 
     assertThat(bench.out() + bench.err()).doesNotContain("its own files");
     assertThat(folder.resolve("log")).isNotEmptyFile();
+  }
+
+  @Test
+  void a_search_traces_a_node_with_state_in_files() throws Exception {
+    assumeTrue(Tracing.isAvailable(), "tracing is not available");
+    Files.writeString(folder.resolve("Node.java"), NODE.formatted(KEEPS_STATE));
+    String command = "swarm -w echo --bin Node.java --node-count 1 --runs 2 --seed 1 --no-store";
+
+    assertThat(BenchCli.inOwnJvm(folder, Map.of(), command).out()).contains("\nVALID");
+    assertThat(folder.toFile().list()).containsExactly("Node.java");
   }
 
   @Test

@@ -55,7 +55,7 @@ public final class Runtimes implements Policy.Fallback {
   private Map<Path, LoadedProgram> loaded = new HashMap<>();
   private final Map<ProgramSource, NodeLauncher> launchers = new IdentityHashMap<>();
   private boolean keepsFiles;
-  private boolean allowsFileWrites;
+  private FileAccess fileAccess = FileAccess.READ_ONLY;
   private boolean hasFallenBackToProcesses;
 
   /** The launcher of the latest build; null before the first build. */
@@ -136,7 +136,15 @@ public final class Runtimes implements Policy.Fallback {
 
   /** Keeps a Java node that writes files inside the bench, for runs that depend on that runtime. */
   public void allowFileWrites() {
-    allowsFileWrites = true;
+    fileAccess = FileAccess.UNRESTRICTED;
+  }
+
+  /**
+   * Keeps a Java node that only logs to a file inside the bench. A search needs that, because it
+   * learns a program's guarantees only there.
+   */
+  public void allowLogFiles() {
+    fileAccess = FileAccess.READ_OR_WRITE;
   }
 
   /** Skips lockstep if the program can be traced, because tracing finds more races. */
@@ -221,12 +229,13 @@ public final class Runtimes implements Policy.Fallback {
   /** Lets a Java node inside the bench write files only if no other runtime can do better. */
   private Supplier<FileAccess> fileAccess() {
     // Only inside the bench does a journal get its simulated disk.
-    if (allowsFileWrites || arguments.contains(Journal.OPTION) || !canMoveToOwnJvm()) {
+    boolean hasJournal = arguments.contains(Journal.OPTION);
+    if (fileAccess == FileAccess.UNRESTRICTED || hasJournal || !canMoveToOwnJvm()) {
       return () -> FileAccess.UNRESTRICTED;
     }
     FileAccess withoutTracing =
         allowsProcesses() ? FileAccess.READ_OR_WRITE : FileAccess.UNRESTRICTED;
-    return () -> Tracing.isAvailable() ? FileAccess.READ_ONLY : withoutTracing;
+    return () -> Tracing.isAvailable() ? fileAccess : withoutTracing;
   }
 
   @Override

@@ -103,6 +103,9 @@ record Solution(
     if (node.preemption() == PreemptionPolicy.ALWAYS) {
       runtimes.preferTracing();
     }
+    if (command.deep) {
+      runtimes.allowLogFiles();
+    }
     var regressions =
         new Regressions(
             challenge,

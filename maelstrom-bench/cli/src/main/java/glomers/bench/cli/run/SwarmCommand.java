@@ -69,12 +69,9 @@ public final class SwarmCommand extends Subcommand {
     return exitStatusOfMany(search.perform(session, flags, flags.given(), this::runtimes, _ -> {}));
   }
 
-  /**
-   * Only a Java node inside the bench declares its guarantees, which choose the search's faults.
-   */
   private Runtimes runtimes() {
     Runtimes runtimes = flags.runtimes();
-    runtimes.allowFileWrites();
+    runtimes.allowLogFiles();
     return runtimes;
   }
 }
