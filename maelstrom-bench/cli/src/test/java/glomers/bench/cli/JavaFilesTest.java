@@ -91,10 +91,11 @@ final class JavaFilesTest {
   @ValueSource(
       strings = {
         "test --simulate --time-limit 1 -w echo --bin %s -- --data data",
+        "test --simulate --time-limit 1 -w echo --bin %s",
         "swarm --runs 1 -w echo --bin %s",
         "1 %s --deep --time 1"
       })
-  void a_node_that_needs_its_simulated_disk_or_its_guarantees_stays_in_the_bench(String command)
+  void a_node_that_only_logs_stays_in_the_bench_outside_a_plain_check(String command)
       throws Exception {
     Files.writeString(folder.resolve("Node.java"), NODE.formatted(LOGS));
 
@@ -103,6 +104,21 @@ final class JavaFilesTest {
 
     assertThat(bench.out() + bench.err()).doesNotContain("its own files");
     assertThat(folder.resolve("log")).isNotEmptyFile();
+  }
+
+  @Test
+  void a_search_keeps_a_node_that_declares_guarantees_in_the_bench() throws Exception {
+    String onStart = "Files.exists(Path.of(\"log\"));" + LOGS;
+    Files.writeString(
+        folder.resolve("Node.java"),
+        NODE.formatted(onStart)
+            .replace("Request.class,", "glomers.core.node.NodeProgram.of(Request.class,")
+            .replace("  });", "  }).promising(glomers.core.node.Promises.DEFAULTS));"));
+    String command = "swarm -w echo --bin Node.java --runs 1 --seed 1 --no-store";
+
+    BenchCli bench = BenchCli.inOwnJvm(folder, Map.of(), command);
+
+    assertThat(bench.out() + bench.err()).contains("\nVALID").doesNotContain("its own files");
   }
 
   @Test

@@ -55,7 +55,7 @@ public final class Runtimes implements Policy.Fallback {
   private Map<Path, LoadedProgram> loaded = new HashMap<>();
   private final Map<ProgramSource, NodeLauncher> launchers = new IdentityHashMap<>();
   private boolean keepsFiles;
-  private FileAccess fileAccess = FileAccess.READ_ONLY;
+  private FileAccess fileAccess = FileAccess.READ_OR_WRITE_UNLESS_GUARANTEED;
   private boolean hasFallenBackToProcesses;
 
   /** The launcher of the latest build; null before the first build. */
@@ -139,12 +139,9 @@ public final class Runtimes implements Policy.Fallback {
     fileAccess = FileAccess.UNRESTRICTED;
   }
 
-  /**
-   * Keeps a Java node that only logs to a file inside the bench. A search needs that, because it
-   * learns a program's guarantees only there.
-   */
-  public void allowLogFiles() {
-    fileAccess = FileAccess.READ_OR_WRITE;
+  /** Moves even a Java node that only logs to a file to tracing, so that no file changes. */
+  public void forbidFileWrites() {
+    fileAccess = FileAccess.READ_ONLY;
   }
 
   /** Skips lockstep if the program can be traced, because tracing finds more races. */

@@ -103,8 +103,8 @@ record Solution(
     if (node.preemption() == PreemptionPolicy.ALWAYS) {
       runtimes.preferTracing();
     }
-    if (command.deep) {
-      runtimes.allowLogFiles();
+    if (!command.deep) {
+      runtimes.forbidFileWrites();
     }
     var regressions =
         new Regressions(

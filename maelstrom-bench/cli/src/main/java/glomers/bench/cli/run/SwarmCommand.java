@@ -8,7 +8,6 @@ import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SearchRun;
-import glomers.bench.project.Runtimes;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.text.PlainText;
 import java.util.Optional;
@@ -66,12 +65,7 @@ public final class SwarmCommand extends Subcommand {
             coverage,
             sweeping);
 
-    return exitStatusOfMany(search.perform(session, flags, flags.given(), this::runtimes, _ -> {}));
-  }
-
-  private Runtimes runtimes() {
-    Runtimes runtimes = flags.runtimes();
-    runtimes.allowLogFiles();
-    return runtimes;
+    return exitStatusOfMany(
+        search.perform(session, flags, flags.given(), flags::runtimes, _ -> {}));
   }
 }

@@ -12,6 +12,11 @@ public enum FileAccess {
    * Refuses a node that both reads and writes files. A node that only logs gets the right verdict.
    */
   READ_OR_WRITE,
+  /**
+   * Like {@link #READ_OR_WRITE}, but refuses nothing if the program declares guarantees. A search
+   * needs them, and cannot learn them from a traced program.
+   */
+  READ_OR_WRITE_UNLESS_GUARANTEED,
   /** Refuses the first write. */
   READ_ONLY
 }

@@ -71,6 +71,16 @@ public final class LoadedProgram implements ProgramSource {
     this.arguments = arguments;
   }
 
+  /** Reads the class files, because {@code main} may use a file before it declares anything. */
+  private static FileAccess resolve(FileAccess access, ClassLoader all, String mainClass) {
+    if (access != FileAccess.READ_OR_WRITE_UNLESS_GUARANTEED) {
+      return access;
+    }
+    return new OwnClasses(all, () -> FileAccess.UNRESTRICTED).refersTo(mainClass, Promises.class)
+        ? FileAccess.UNRESTRICTED
+        : FileAccess.READ_OR_WRITE;
+  }
+
   private static LoadedProgram load(
       ClassLoader all,
       String mainClass,
@@ -79,7 +89,7 @@ public final class LoadedProgram implements ProgramSource {
       Supplier<FileAccess> access)
       throws ReflectiveOperationException {
     GuestConsole.install();
-    var own = new OwnClasses(all, access);
+    var own = new OwnClasses(all, () -> resolve(access.get(), all, mainClass));
     Classes classes = Classes.load(own, mainClass, method);
     Classes others = classes.again();
     try (var inspection = JavaEnvironment.forInspection()) {

@@ -133,6 +133,13 @@ final class OwnClasses {
     return found;
   }
 
+  /** Returns whether a class uses a type, directly or through the program's other classes. */
+  boolean refersTo(String user, Class<?> type) {
+    return usedBy(user).stream()
+        .map(name -> ClassFile.of().parse(file(name).orElseThrow()))
+        .anyMatch(used -> namedIn(used).contains(type.getName()));
+  }
+
   /**
    * Returns the classes that a class uses. The enclosing class, such as a test, is not included
    * merely because it encloses this class.
