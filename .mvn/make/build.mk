@@ -21,8 +21,8 @@ BUILT := $(addprefix target/built-,bench $(MODULES))
 
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(foreach dir,maelstrom-core maelstrom-core/codecs,$(dir)/pom.xml $(dir)/src/main)
 # The playground includes the lessons. The shell lists the modules, because the wildcard function of make 3.81 can crash.
-BENCH_MODULES := $(filter-out %/web,$(shell echo maelstrom-bench maelstrom-bench/*))
-BENCH_SOURCES := $(BENCH_MODULES:%=%/pom.xml) $(BENCH_MODULES:%=%/src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
+BENCH_POMS := $(filter-out %/web/pom.xml,$(filter maelstrom-bench/%.xml,$(shell echo maelstrom-bench/pom.xml maelstrom-bench/*/pom.xml)))
+BENCH_SOURCES := $(BENCH_POMS) $(BENCH_POMS:pom.xml=src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
 
 # `make --always-make` deletes the records.
 always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)

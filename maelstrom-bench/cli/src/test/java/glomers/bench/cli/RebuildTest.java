@@ -152,6 +152,18 @@ final class RebuildTest {
     assertThat(make(target)).doesNotContain("Building");
   }
 
+  @ParameterizedTest
+  @MethodSource("edits")
+  void a_stray_name_with_spaces_hides_no_edit(Edit edit) throws IOException {
+    for (String file : List.of("cli/pom.xml", "cli - Copy/pom.xml", "README - Copy.md")) {
+      clone.write("maelstrom-bench/" + file, "");
+    }
+    make(edit.target);
+    run("echo edited >> " + edit.source);
+
+    assertMakeBuildsOnce(edit, "edited");
+  }
+
   @Test
   void a_readers_file_needs_only_the_bench() throws IOException {
     assertThat(make("3b FILE=My.java")).containsOnlyOnce("Building").contains("Building the bench");
