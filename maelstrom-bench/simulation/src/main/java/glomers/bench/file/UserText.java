@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.Charsets;
 import org.apache.commons.io.input.BOMInputStream;
 
 /**
@@ -81,15 +80,15 @@ public final class UserText {
     return new BufferedReader(new InputStreamReader(in, charsetOf(in).newDecoder()));
   }
 
+  // A JUnit test runs with its project's version of Commons IO, which may lack the builder.
+  @SuppressWarnings("deprecation")
   private static BOMInputStream withoutMark(InputStream stream) throws IOException {
-    return BOMInputStream.builder()
-        .setInputStream(stream)
-        .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_16LE)
-        .get();
+    return new BOMInputStream(
+        stream, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_16LE);
   }
 
   private static Charset charsetOf(BOMInputStream in) throws IOException {
-    return Charsets.toCharset(in.getBOMCharsetName(), UTF_8);
+    return in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : UTF_8;
   }
 
   /** Names the cause for two kinds of file that would otherwise give a confusing syntax error. */
