@@ -183,6 +183,21 @@ final class LoadedProgramTest {
         .containsPattern("(it|cells|Tally.ONE) is a mutable static field");
   }
 
+  @Test
+  void a_program_gets_its_own_version_of_a_library_that_the_bench_has(@TempDir Path classes)
+      throws Exception {
+    String source =
+        "package org.apache.commons.io;" + PROGRAM.formatted("").replace("Program(", "Charsets(");
+    Path file = classes.resolve("Charsets.java");
+    Files.writeString(file, source.replace("class Program", "class Charsets"));
+    ToolProvider.getSystemJavaCompiler()
+        .run(null, null, null, "-proc:none", "-d", classes.toString(), file.toString());
+
+    var loaded = LoadedProgram.load(List.of(classes), "org.apache.commons.io.Charsets", List.of());
+
+    assertThat(loaded.program()).isPresent();
+  }
+
   private static Path placeOf(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -194,9 +209,9 @@ final class LoadedProgramTest {
   /**
    * All nodes share the bench's copy of core. The analysis cannot prove that the listed fields are
    * immutable, but they are safe to share. A counter is immutable, as its own tests check. The
-   * caches of codecs and key names depend only on their keys. The lookup tables and empty arrays
-   * are never written. The field that captures a program from {@code main} is cleared as soon as
-   * the program has been captured.
+   * caches of codecs and key names depend only on their keys. The lookup tables and byte arrays are
+   * never written. The field that captures a program from {@code main} is cleared as soon as the
+   * program has been captured.
    */
   @Test
   void core_has_no_mutable_state_in_static_fields() throws IOException {
@@ -211,7 +226,8 @@ final class LoadedProgramTest {
             "GCounter.ZERO",
             "Values.SMALL_NUMBERS",
             "BodyCodecs.BY_BODY",
-            "FileDisk.EMPTY_LINE",
+            "JournalHeader.TITLE",
+            "JournalHeader.UNUSED_JOURNAL",
             "JsonMessageCodec.SRC",
             "JsonMessageCodec.DEST",
             "JsonMessageCodec.BODY",
