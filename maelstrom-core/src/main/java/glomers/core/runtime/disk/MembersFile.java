@@ -31,13 +31,6 @@ import tools.jackson.core.json.JsonFactory;
  */
 public final class MembersFile {
 
-  /**
-   * Decodes UTF-8 and UTF-16, because core has no library but Jackson. Without canonical names, a
-   * parser always wraps its bytes in a {@link Reader}.
-   */
-  private static final JsonFactory DECODER =
-      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES).build();
-
   private MembersFile() {}
 
   /**
@@ -91,7 +84,10 @@ public final class MembersFile {
   /** Returns no members for a journal of an earlier release, which did not record them. */
   private static List<String> read(Path file) throws IOException {
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    try (JsonParser parser = DECODER.createParser(ObjectReadContext.empty(), bytes)) {
+    // Jackson decodes UTF-8 and UTF-16. Without canonical names, its parser always has a Reader.
+    JsonFactory decoder =
+        JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES).build();
+    try (JsonParser parser = decoder.createParser(ObjectReadContext.empty(), bytes)) {
       return names(((Reader) parser.streamReadInputSource()).readAllLines().stream());
     }
   }
