@@ -70,6 +70,7 @@ interface TraceDiagram {
 /** The state of a run after some moves. See `PlayApp.java`. */
 interface View {
   program: string;
+  step: string;
   nodeCount: number;
   nodes: string[];
   neighbours: Record<string, string[]>;
@@ -157,6 +158,13 @@ declare class Timeline {
 }
 
 // kinds.js
+interface WorkloadWords {
+  asked(request: Invocation): string;
+  reason(text: string): string;
+  holds(view: View, node: string): { isDone: boolean };
+}
+declare const ANY: WorkloadWords;
+declare const KINDS: Record<string, WorkloadWords | undefined>;
 declare function listed(names: string[]): string;
 declare function bodyOf(sent: Sent): Record<string, any>;
 declare function nowOf(view: View): number;
@@ -170,19 +178,9 @@ declare function redraw(box: HTMLElement, children: Child[], fallbacks?: string[
 declare const Address: {
   of(run: object, future?: Choice[]): string;
   ofChoice(choice: Partial<Choice>): string;
+  read(text: string): { question: { choices: Choice[] }; future: Choice[] };
   readChoice(text: string): Choice;
 };
-declare class Run {
-  static isFlying(sent: Sent, view: View): boolean;
-  view: View;
-  future: Choice[];
-  readonly isBusy: boolean;
-  kind: { asked(request: Invocation): string; reason(text: string): string; holds(view: View, node: string): { isDone: boolean } };
-  go(choices: Choice[], future?: Choice[], more?: object): Promise<boolean>;
-  goTo(count: number): Promise<boolean>;
-  interrupt(): void;
-  reset(): void;
-}
 declare class Cluster {
   constructor(figure: HTMLElement, options?: { drawn?: () => void });
   run: Run;

@@ -61,6 +61,7 @@ public final class PlayPage {
                     "raft.js",
                     "scene.js",
                     "next-move.js",
+                    "run.js",
                     "history.js",
                     "replay.js",
                     "cluster.js")
