@@ -35,7 +35,7 @@ const ANY = {
 /** A set of values that every node must have in the end. */
 const VALUES = {
   ...ANY,
-  open: (view) => `A client has a value for ${view.nodes[0]}.`,
+  open: () => "A client has a value for the cluster.",
   given: (view) => view.asked.filter((one) => ["broadcast", "add"].includes(one.function)).map(({ input }) => input),
   holds(view, name) {
     const values = readAt(view, name) ?? [];

@@ -135,6 +135,14 @@ final class PlaygroundTest {
   }
 
   @Test
+  void the_first_request_and_the_status_avoid_a_crashed_node() throws InterruptedException {
+    play("broadcast/flood/kill~n0");
+    assertThat(site.text(".verdict")).startsWith("A client has a value").doesNotContain("n0");
+    next();
+    assertThat(site.text("#done .now")).startsWith("send n1 a request");
+  }
+
+  @Test
   void a_request_that_timed_out_has_an_unknown_outcome() throws InterruptedException {
     play("kafka/owner/kill~n0/kill~n1/kill~n2/ask~n1~send~{\"key\":\"k\",\"msg\":6}");
     assertThat(site.text(".verdict")).contains("is waiting");
