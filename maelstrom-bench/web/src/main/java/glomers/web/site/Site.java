@@ -193,6 +193,7 @@ public final class Site {
                 "rejected-line.js",
                 "not-a-number.js",
                 "input-tracker.js",
+                "step-limits.js",
                 "stale-store.js",
                 "harness.js",
                 "life.js"));

@@ -15,10 +15,6 @@ function nodejs(program, lineCount, prelude, parts) {
   /** The longest time for one thing, on the real clock; and where one took longer before. */
   const [MAX_MILLIS, MAX_MILLIS_AGAIN] = [1000, 200];
   const TURNS = 4096;
-  /** The limits for one step of a node. In a second, a loop can write more than the bench reads in a minute, or fill the memory with timers. */
-  const [MAX_WRITTEN_LINES, MAX_WRITTEN_CHARS, MAX_TIMERS] = [120_000, 20_000_000, 200_000];
-  /** Call stacks are slow to record, so only the first lines of a step have one. The others get line 0. */
-  const MAX_TRACED_LINES = 2_000;
   const TELL_MILLIS = 200;
   /** Thrown where a life ends, whatever the program catches. */
   const ENDED = {};
@@ -534,8 +530,7 @@ function nodejs(program, lineCount, prelude, parts) {
     #lastInput = "";
     /** What the program has written to STDOUT since the last newline. */
     #openLine = "";
-    #writtenLines = 0;
-    #timerCount = 0;
+    #limits = new parts.StepLimits();
     #isInputClosed = false;
     #isExiting = false;
     #isEvaluating = false;
@@ -721,7 +716,7 @@ function nodejs(program, lineCount, prelude, parts) {
     }
 
     #countTimer() {
-      if (++this.#timerCount > MAX_TIMERS) {
+      if (!this.#limits.allowsTimer()) {
         stopLoop(loopLine ?? lineIn(new Error()), "kept setting timers");
       }
     }
@@ -736,13 +731,12 @@ function nodejs(program, lineCount, prelude, parts) {
           lines[0] = this.#openLine + lines[0];
           this.#openLine = lines.pop();
           const count = lines.filter((line) => /\S/.test(line)).length;
-          this.callStacks += this.#isTraced ? `${this.#writtenLines < MAX_TRACED_LINES ? linesIn(new Error()) : 0}\n`.repeat(count) : "";
+          this.callStacks += this.#isTraced ? `${this.#limits.tracesMessage ? linesIn(new Error()) : 0}\n`.repeat(count) : "";
           this.inputs?.write(count);
         }
-        this[stream] += text;
-        this.#writtenLines += text.endsWith("\n") ? 1 : 0;
-        if (this.#writtenLines > MAX_WRITTEN_LINES || this.output.length + this.errors.length > MAX_WRITTEN_CHARS) {
-          stopLoop(loopLine ?? lineIn(new Error()), stream === "output" ? "kept sending" : "kept logging");
+        this[stream] += stream === "errors" ? this.#limits.truncateLog(text) : text;
+        if (stream === "output" && !this.#limits.allowsOutput(text)) {
+          stopLoop(loopLine ?? lineIn(new Error()), "kept sending");
         }
       }
     }
@@ -801,7 +795,8 @@ function nodejs(program, lineCount, prelude, parts) {
       this.#startedNanos ??= now;
       life = this;
       this.isRunning = true;
-      turns = this.#writtenLines = this.#timerCount = 0;
+      turns = 0;
+      this.#limits = new parts.StepLimits();
       beganMillis = loopLine = undefined;
       if (realMillis() - toldMillis > TELL_MILLIS) {
         toldMillis = realMillis();

@@ -64,15 +64,16 @@ final class RunawayTest {
     assertSolutionPasses();
   }
 
+  /** The tests' clock counts iterations, so the loop that logs does so in only some of them. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',
       textBlock =
           """
-          3b | for (const peer of peers()) { | for (let i = 0, peer = peers()[0]; i < 2; ) {      | kept sending
-          1  | const { echo }                | while (true) console.error('x'); const { echo }    | kept logging
-          1  | const { echo }                | while (true) setTimeout(() => {}); const { echo }  | kept setting timers
+          3b | for (const peer of peers()) { | for (let i = 0, peer = peers()[0]; i < 2; ) {                                 | kept sending
+          1  | const { echo }                | for (let i = 0; ; i++) if (i % 1000 === 0) console.error('x'); const { echo } | ran for a second
+          1  | const { echo }                | while (true) setTimeout(() => {}); const { echo }                             | kept setting timers
           """)
   void an_endless_loop_fails_the_check_at_its_line(
       String screen, String part, String loop, String message) throws Exception {
@@ -80,6 +81,16 @@ final class RunawayTest {
     assertThat(tutorial.check()).containsPattern("Line \\d+: This code " + message);
     assertThat(site.run("byId('lines').textContent").lines()).hasSizeLessThan(250);
     assertSolutionPasses();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"130000, 1", "30, 1000000"})
+  void a_correct_program_passes_however_much_it_logs(int lineCount, int length) throws Exception {
+    String log =
+        "for (let i = 0; i < %d; i++) console.error('x'.repeat(%d));".formatted(lineCount, length);
+    tutorial.playReplaced("1", "const { echo }", log + "const { echo }");
+    assertThat(site.text("#own .verdict")).contains("Every reply matches");
+    assertThat(site.run("byId('lines').textContent")).contains("log truncated", "echo_ok");
   }
 
   @Test
