@@ -31,8 +31,13 @@ class GuardedCluster extends Cluster {
     try {
       await super.changed(view);
     } finally {
-      // A new size makes the cluster place its messages again, one frame later.
-      requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(() => workspace.setRunning(id, false))));
+      const release = () => workspace.setRunning(id, false);
+      if (document.hidden) {
+        release(); // a hidden tab paints no frames, and the browser may discard it
+      } else {
+        // A new size makes the cluster place its messages again, one frame later.
+        requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(release)));
+      }
     }
   }
 }

@@ -118,6 +118,18 @@ final class RunawayTest {
     site.awaitTrue(record + " === ''");
   }
 
+  /** A browser may discard a hidden tab without an event, and paints no frames in it. */
+  @Test
+  void a_program_does_not_count_as_running_while_its_tab_waits_to_be_shown() throws Exception {
+    String record = "localStorage.getItem('glomers running 3b')";
+    tutorial.open("3b");
+    site.awaitTrue(record + " === ''");
+    site.run("void Object.defineProperty(document, 'hidden', { value: true })");
+    site.run("void (window.requestAnimationFrame = () => 0)");
+    site.run("playProgram()");
+    assertThat(site.run(record)).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"'x'.repeat(1000)", "'😀é'.repeat(20000)"})
   void a_long_wrong_value_is_explained(String value) throws Exception {
