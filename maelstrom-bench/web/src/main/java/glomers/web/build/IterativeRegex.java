@@ -27,11 +27,15 @@ import org.teavm.vm.spi.TeaVMPlugin;
  * for {@code .*?}, {@code \S+} and {@code [^"]*}, whereas the JDK loops. This plugin makes both
  * elements leaves that match one UTF-16 code unit. A surrogate pair then counts as two characters,
  * which matters only to a bounded repetition.
+ *
+ * <p>The dot of {@code DOTALL} must become a leaf too. TeaVM does not backtrack into a repeated
+ * leaf that precedes a dot of the original kind, so {@code (?s)\S*.} would not match {@code ab}.
  */
 public final class IterativeRegex implements TeaVMPlugin, ClassHolderTransformer {
 
   private static final String PATTERN = "java.util.regex.Pattern";
   private static final String DOT = "java.util.regex.DotSet";
+  private static final String DOT_ALL = "java.util.regex.DotAllSet";
   private static final String LEAF = "java.util.regex.LeafSet";
   private static final String LINE_TERMINATOR = "java.util.regex.AbstractLineTerminator";
 
@@ -50,7 +54,7 @@ public final class IterativeRegex implements TeaVMPlugin, ClassHolderTransformer
       type.getMethods().stream()
           .filter(method -> method.getName().equals("processRangeSet"))
           .forEach(IterativeRegex::ignoreSurrogates);
-    } else if (type.getName().equals(DOT)) {
+    } else if (type.getName().equals(DOT) || type.getName().equals(DOT_ALL)) {
       makeLeaf(type, context);
     }
   }
@@ -85,6 +89,13 @@ public final class IterativeRegex implements TeaVMPlugin, ClassHolderTransformer
     accepts.setLevel(AccessLevel.PUBLIC);
     dot.addMethod(accepts);
     ProgramEmitter code = ProgramEmitter.create(accepts, context.getHierarchy());
+    if (dot.getName().equals(DOT)) {
+      rejectLineTerminator(dot, code);
+    }
+    code.constant(1).returnValue();
+  }
+
+  private static void rejectLineTerminator(ClassHolder dot, ProgramEmitter code) {
     ValueEmitter character =
         code.var(2, CharSequence.class).invokeVirtual("charAt", char.class, code.var(1, int.class));
     ValueEmitter endsLine =
@@ -92,7 +103,6 @@ public final class IterativeRegex implements TeaVMPlugin, ClassHolderTransformer
             .getField("lt", ValueType.object(LINE_TERMINATOR))
             .invokeVirtual("isLineTerminator", boolean.class, character.cast(int.class));
     code.when(endsLine.isTrue()).thenDo(() -> code.constant(-1).returnValue());
-    code.constant(1).returnValue();
   }
 
   private static void callLeafConstructor(MethodHolder constructor) {
