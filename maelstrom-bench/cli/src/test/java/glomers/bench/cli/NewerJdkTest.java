@@ -39,7 +39,7 @@ final class NewerJdkTest {
       }
       """;
 
-  /** Keeps Maven from replacing the marked class. */
+  /** Skips the compiler, so that Maven only copies the marked class from the resources. */
   private static final String POM =
       """
       <project>
@@ -67,9 +67,10 @@ final class NewerJdkTest {
 
     byte[] bytes = Files.readAllBytes(unmarked.resolve("EchoNode.class"));
     ByteBuffer.wrap(bytes).putShort(6, (short) (ClassFile.latestMajorVersion() + NEWER - OWN));
-    Path classes = Files.createDirectories(repository.root().resolve("target/classes"));
-    Files.write(classes.resolve("EchoNode.class"), bytes);
-    runTool("jar", "cfe", classes + ".jar", "EchoNode", "-C", classes.toString(), ".");
+    Path resources = Files.createDirectories(repository.root().resolve("src/main/resources"));
+    Files.write(resources.resolve("EchoNode.class"), bytes);
+    Path jar = Files.createDirectories(repository.root().resolve("target")).resolve("classes.jar");
+    runTool("jar", "cfe", jar.toString(), "EchoNode", "-C", resources.toString(), ".");
 
     repository.write("../jdk/release", "JAVA_VERSION=\"" + NEWER + ".0.1\"\n");
     repository.writeExecutable("../jdk/bin/javac", "#!/bin/sh\nexit 1\n");
