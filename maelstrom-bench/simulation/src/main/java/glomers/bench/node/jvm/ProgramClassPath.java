@@ -11,9 +11,12 @@ import java.util.List;
  */
 final class ProgramClassPath extends URLClassLoader {
 
-  /** The packages of core and Jackson, whose types the program must share with the bench. */
+  /**
+   * A program must share the types of core and Jackson with the bench. Its own picocli would be
+   * reloaded for every node, because that library has a mutable static field.
+   */
   private static final List<String> SHARED =
-      List.of("glomers/", "tools/jackson/", "com/fasterxml/jackson/annotation/");
+      List.of("glomers/", "tools/jackson/", "com/fasterxml/jackson/annotation/", "picocli/");
 
   static {
     registerAsParallelCapable();
