@@ -9,7 +9,7 @@ import java.util.List;
  * The jars and folders of a program, in front of the bench's class path. A program thus gets its
  * own version of a library that the bench also contains. {@link OwnClasses} loads that version.
  */
-final class ProgramClassPath extends URLClassLoader {
+public final class ProgramClassPath extends URLClassLoader {
 
   /**
    * A program must share the types of core and Jackson with the bench. Its own picocli would be
@@ -26,9 +26,14 @@ final class ProgramClassPath extends URLClassLoader {
     super(urls.toArray(URL[]::new), NodeProgram.class.getClassLoader());
   }
 
+  /** Returns whether the bench's version of this jar entry takes precedence over a program's. */
+  public static boolean isShared(String name) {
+    return SHARED.stream().anyMatch(name::startsWith);
+  }
+
   @Override
   public URL getResource(String name) {
-    URL own = SHARED.stream().anyMatch(name::startsWith) ? null : findResource(name);
+    URL own = isShared(name) ? null : findResource(name);
     boolean isOwn = own != null && getPlatformClassLoader().getResource(name) == null;
     return isOwn ? own : super.getResource(name);
   }
