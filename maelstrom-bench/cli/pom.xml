@@ -207,6 +207,13 @@
                   </includes>
                 </filter>
               </filters>
+              <!-- A Java node runs with this jar on its class path, and may need another version of this library. -->
+              <relocations>
+                <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>glomers.shaded.org.apache.commons.io</shadedPattern>
+                </relocation>
+              </relocations>
             </configuration>
           </execution>
         </executions>

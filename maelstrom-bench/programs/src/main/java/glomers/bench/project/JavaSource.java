@@ -7,7 +7,6 @@ import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.TemporaryFolder;
 import glomers.bench.node.jvm.LoadedProgram;
-import glomers.bench.node.jvm.ProgramClassPath;
 import glomers.bench.program.Launch;
 import glomers.core.node.NodeProgram;
 import java.io.File;
@@ -27,8 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -213,28 +210,13 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
         : directory;
   }
 
-  /**
-   * Returns the class path, with the same precedence as in a simulation. Its paths are absolute,
-   * because nodes run in a different directory.
-   */
+  /** Returns the class path with absolute paths, because nodes run in a different directory. */
   private static String classPath(Path classes, Path source) {
-    List<Path> bench =
+    Stream<Path> bench =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(Path::of)
-            .toList();
-    Map<Boolean, List<Path>> byShared =
-        libraries(source).stream().collect(Collectors.partitioningBy(JavaSource::hasSharedTypes));
-    return Stream.of(List.of(classes), byShared.get(false), bench, byShared.get(true))
-        .flatMap(List::stream)
+            .map(Path::of);
+    return Stream.concat(bench, libraries(source).stream())
         .map(entry -> entry.toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static boolean hasSharedTypes(Path library) {
-    try (var jar = new ZipFile(library.toFile())) {
-      return jar.stream().map(ZipEntry::getName).anyMatch(ProgramClassPath::isShared);
-    } catch (IOException e) {
-      throw new ProjectException("Cannot read %s: %s", library, e.getMessage());
-    }
+        .collect(Collectors.joining(File.pathSeparator, classes + File.pathSeparator, ""));
   }
 }

@@ -312,33 +312,17 @@ final class JavaMainTest {
     Files.writeString(directory.resolve("pom.xml"), "<project/>");
     assertThatThrownBy(() -> load(main)).hasMessageContaining("dependency:copy-dependencies");
 
-    addDependency("library", "Util");
-
-    TestResult.of(load(main), OPTIONS).assertValid();
-    NamedPrograms.runProcesses(write(main), OPTIONS).assertValid();
-  }
-
-  @Test
-  void a_source_file_gets_its_own_version_of_a_library_but_not_of_core() throws IOException {
-    String main = "onRequest = org.apache.commons.io.Charsets::call; run();";
-    addDependency("org.apache.commons.io", "Charsets");
-    addDependency("glomers.core.runtime", "Nodes");
-
-    TestResult.of(load(main), OPTIONS).assertValid();
-    NamedPrograms.runProcesses(write(main), OPTIONS).assertValid();
-  }
-
-  /** Adds a jar with one class, whose only method is {@code call}. */
-  private void addDependency(String packageName, String className) throws IOException {
     Path folder = Files.createDirectories(directory.resolve("target/dependency"));
-    Path source =
+    Path library =
         Files.writeString(
-            folder.resolve(className + ".java"),
-            "package %s; public class %s { public static void call() {} }"
-                .formatted(packageName, className));
-    String classes = folder.resolve(className).toString();
-    runTool("javac", "-d", classes, source.toString());
-    runTool("jar", "cf", classes + ".jar", "-C", classes, ".");
+            folder.resolve("Util.java"),
+            "package library; public class Util { public static void call() {} }");
+    runTool("javac", "-d", folder.toString(), library.toString());
+    runTool(
+        "jar", "cf", folder.resolve("library.jar").toString(), "-C", folder.toString(), "library");
+
+    TestResult.of(load(main), OPTIONS).assertValid();
+    NamedPrograms.runProcesses(write(main), OPTIONS).assertValid();
   }
 
   private static void runTool(String name, String... arguments) {

@@ -20,6 +20,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -174,7 +175,9 @@ public final class LoadedProgram implements ProgramSource {
       urls.add(entry.toUri().toURL());
     }
     // The loader stays open, because a program may load resources at any time.
-    return load(new ProgramClassPath(urls), mainClass, MAIN, arguments, access);
+    ClassLoader all =
+        new URLClassLoader(urls.toArray(URL[]::new), NodeProgram.class.getClassLoader());
+    return load(all, mainClass, MAIN, arguments, access);
   }
 
   /**

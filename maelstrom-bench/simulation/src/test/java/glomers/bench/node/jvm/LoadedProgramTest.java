@@ -183,21 +183,6 @@ final class LoadedProgramTest {
         .containsPattern("(it|cells|Tally.ONE) is a mutable static field");
   }
 
-  @Test
-  void a_program_gets_its_own_version_of_a_library_that_the_bench_has(@TempDir Path classes)
-      throws Exception {
-    String source =
-        "package org.apache.commons.io;" + PROGRAM.formatted("").replace("Program(", "Charsets(");
-    Path file = classes.resolve("Charsets.java");
-    Files.writeString(file, source.replace("class Program", "class Charsets"));
-    ToolProvider.getSystemJavaCompiler()
-        .run(null, null, null, "-proc:none", "-d", classes.toString(), file.toString());
-
-    var loaded = LoadedProgram.load(List.of(classes), "org.apache.commons.io.Charsets", List.of());
-
-    assertThat(loaded.program()).isPresent();
-  }
-
   private static Path placeOf(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
