@@ -143,6 +143,7 @@ final class WorkBudget implements Network.Observer {
   private long bytes;
   private long requestBytes;
   private int doubledBytes;
+  private boolean hasAborted;
 
   WorkBudget(ActiveRun run) {
     this.run = run;
@@ -297,7 +298,12 @@ final class WorkBudget implements Network.Observer {
     return recent.stream().mapToLong(clock).filter(at -> at > middle).count() >= MIN_LATE_DOUBLINGS;
   }
 
+  /** Only the first call counts, because a node may send many more messages in its last step. */
   private void abort(RunRecord.Runaway runaway, String reason) {
+    if (hasAborted) {
+      return;
+    }
+    hasAborted = true;
     String sentence =
         format(
             "%s: the run was aborted at %s, after %s with %,d bytes among nodes and services",

@@ -11,8 +11,9 @@
 class InputTracker {
   /** @type {Handling} What the running code is handling. */
   current = { isAfterTimer: false };
-  /** @type {Handling[]} The origins of the messages that the bench has not read yet. */
+  /** @type {Handling[]} The origins of the latest messages, of which the bench has read the first `#readCount`. */
   #origins = [];
+  #readCount = 0;
 
   /**
    * Begins a callback of the event loop.
@@ -66,8 +67,13 @@ class InputTracker {
     }
   }
 
-  /** Returns the origin of the next message as JSON. */
+  /** Returns the origin of the next message as JSON. It avoids `shift`, which copies a long array on every call. */
   takeOrigin() {
-    return JSON.stringify(this.#origins.shift() ?? {});
+    const origin = this.#origins[this.#readCount++] ?? {};
+    if (this.#readCount >= this.#origins.length) {
+      this.#origins = [];
+      this.#readCount = 0;
+    }
+    return JSON.stringify(origin);
   }
 }
