@@ -14,8 +14,8 @@ class Bench {
   static #MAX_MISSED_PINGS = 30;
   /** A busy machine can take much longer to start the frame's process and a worker than to answer a ping. */
   static #MAX_MISSED_PINGS_AT_START = 120;
-  /** How long the live cluster's worker may be silent. A check may take longer, and has a button that stops it. */
-  static #MAX_SILENCE_MILLIS = 30_000;
+  /** How long the live cluster's worker may be silent. A check may take longer, and has a button that stops it. Tests change this. */
+  static maxSilenceMillis = 30_000;
 
   /** @type {Promise<HTMLIFrameElement> | undefined} */
   static #frame;
@@ -120,8 +120,8 @@ class Bench {
       Bench.#frame = undefined;
       const problem = "The browser ended the test, most likely because a program ran out of memory. Look for an array, string or map that grows without limit.";
       Bench.#all.forEach((bench) => bench.#fail({ problem, isCrash: true }));
-    } else if (limitsSilence && this.#silentMillis > Bench.#MAX_SILENCE_MILLIS) {
-      this.#fail({ problem: `The run made no progress for ${Bench.#MAX_SILENCE_MILLIS / 1000} s and was stopped. A node hangs, or this machine is too busy.` });
+    } else if (limitsSilence && this.#silentMillis > Bench.maxSilenceMillis) {
+      this.#fail({ problem: `The run made no progress for ${Bench.maxSilenceMillis / 1000} s and was stopped. A node hangs, or this machine is too busy.` });
     }
   }
 

@@ -83,6 +83,19 @@ final class RunawayTest {
     assertSolutionPasses();
   }
 
+  @Test
+  void a_program_that_hangs_outside_its_loops_is_stopped() throws Exception {
+    tutorial.open("1");
+    String hang = "/^(a+)+$/.test('a'.repeat(99) + 'b'); const { echo }";
+    tutorial.write(site.run("current.solution").replace("const { echo }", hang));
+    site.run("Bench.maxSilenceMillis = 1000");
+    site.run("void playProgram(true)");
+    assertThat(site.await("#own", "made no progress")).contains("for 1 s and was stopped");
+
+    site.run("void (Bench.maxSilenceMillis = Infinity)");
+    assertSolutionPasses();
+  }
+
   @ParameterizedTest
   @CsvSource({"130000, 1", "30, 1000000"})
   void a_correct_program_passes_however_much_it_logs(int lineCount, int length) throws Exception {

@@ -59,13 +59,20 @@ final class SiteBrowser implements AutoCloseable {
       }
       String type = TYPES.getOrDefault(path.substring(path.lastIndexOf('.') + 1), "text/plain");
       exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
-      byte[] clock =
-          (path.equals("/nodejs.js") ? Programs.text("counting-clock.js") : "")
-              .getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(200, Files.size(file) + clock.length);
+      byte[] suffix = suffixOf(path).getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(200, Files.size(file) + suffix.length);
       Files.copy(file, exchange.getResponseBody());
-      exchange.getResponseBody().write(clock);
+      exchange.getResponseBody().write(suffix);
     }
+  }
+
+  /** Returns the code that makes the time limits of a script independent of the machine's speed. */
+  private static String suffixOf(String path) throws IOException {
+    return switch (path) {
+      case "/nodejs.js" -> Programs.text("counting-clock.js");
+      case "/tutorial.js" -> "\nBench.maxSilenceMillis = Infinity;\n";
+      default -> "";
+    };
   }
 
   /**
