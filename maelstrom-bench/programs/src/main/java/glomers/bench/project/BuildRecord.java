@@ -1,9 +1,8 @@
 package glomers.bench.project;
 
-import glomers.bench.json.Json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -11,108 +10,80 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.node.ObjectNode;
+import org.apache.commons.io.FileUtils;
 
-/**
- * What the last successful build of a package has read and written.
- *
- * @param outputs the modification time of each output in nanoseconds. A time reveals that another
- *     build has replaced an output, without the cost of reading large executables
- */
-record BuildRecord(Map<Path, Source> sources, Map<Path, Long> outputs) {
-
-  static final BuildRecord NONE = new BuildRecord(Map.of(), Map.of());
+/** The state of a build's sources and outputs at one moment. A missing file has no stamp. */
+record BuildRecord(Map<Path, Stamp> stamps) {
 
   /**
-   * The state of a source file.
+   * The state of one file.
    *
    * @param statusChangedNanos the file's ctime, which a restored backup does not keep
    */
-  record Source(long checksum, long modifiedNanos, long statusChangedNanos) {}
+  record Stamp(long modifiedNanos, long statusChangedNanos, long checksum) {}
 
-  /** Returns the current state of those of the given and the recorded sources that exist. */
-  Map<Path, Source> currentSources(Collection<Path> more) {
-    Map<Path, Source> current = new HashMap<>();
-    for (Path file : union(sources.keySet(), more)) {
-      try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-        long modifiedNanos = nanos(file, "lastModifiedTime");
-        long statusChangedNanos = nanos(file, "unix:ctime");
-        in.transferTo(OutputStream.nullOutputStream());
-        current.put(
-            file, new Source(in.getChecksum().getValue(), modifiedNanos, statusChangedNanos));
-      } catch (IOException _) {
-        // The file has been deleted, or the compiler cannot read it either.
-      }
+  /** Returns the current state of the recorded files, and of some more. */
+  BuildRecord now(Collection<Path> sources, Collection<Path> outputs) {
+    Map<Path, Stamp> current = new HashMap<>();
+    Stream.of(stamps.keySet(), sources, outputs)
+        .flatMap(Collection::stream)
+        .forEach(file -> current.computeIfAbsent(file, BuildRecord::stamp));
+    return new BuildRecord(current);
+  }
+
+  private static Stamp stamp(Path file) {
+    try {
+      return new Stamp(
+          Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS),
+          ((FileTime) Files.getAttribute(file, "unix:ctime")).to(TimeUnit.NANOSECONDS),
+          FileUtils.checksumCRC32(file.toFile()));
+    } catch (IOException | IllegalArgumentException _) {
+      return null; // the file has been deleted, or is a directory
     }
-    return current;
   }
 
-  /** Returns the current times of those of the given and the recorded outputs that exist. */
-  Map<Path, Long> currentOutputs(Collection<Path> more) {
-    Map<Path, Long> current = new HashMap<>();
-    for (Path file : union(outputs.keySet(), more)) {
-      try {
-        current.put(file, nanos(file, "lastModifiedTime"));
-      } catch (IOException _) {
-        // The file has been deleted.
+  /** Returns the files that have been created, changed or deleted since an earlier record. */
+  List<Path> changesSince(BuildRecord earlier) {
+    return Stream.concat(earlier.stamps.keySet().stream(), stamps.keySet().stream())
+        .distinct()
+        .filter(file -> !Objects.equals(earlier.stamps.get(file), stamps.get(file)))
+        .toList();
+  }
+
+  byte[] toBytes() {
+    return stamps.keySet().stream().map(this::line).collect(Collectors.joining()).getBytes(UTF_8);
+  }
+
+  private String line(Path file) {
+    Stamp stamp = stamps.get(file);
+    return stamp.modifiedNanos
+        + " "
+        + stamp.statusChangedNanos
+        + " "
+        + stamp.checksum
+        + " "
+        + file
+        + "\n";
+  }
+
+  /** Reads a record, which is empty if its file is missing or damaged. */
+  static BuildRecord read(Path file) {
+    try {
+      Map<Path, Stamp> stamps = new HashMap<>();
+      for (String line : Files.readAllLines(file)) {
+        String[] words = line.split(" ", 4);
+        stamps.put(
+            Path.of(words[3]),
+            new Stamp(
+                Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2])));
       }
-    }
-    return current;
-  }
-
-  /** Returns whether a tool that compares times would see that a source needs to be compiled. */
-  boolean isOlderThan(Source source) {
-    return outputs.values().stream().allMatch(nanos -> nanos < source.modifiedNanos());
-  }
-
-  List<Path> outputsOlderThan(long nanos) {
-    return outputs.keySet().stream().filter(file -> outputs.get(file) < nanos).toList();
-  }
-
-  static Collection<Path> union(Collection<Path> some, Collection<Path> others) {
-    return Stream.concat(some.stream(), others.stream()).distinct().sorted().toList();
-  }
-
-  private static long nanos(Path file, String attribute) throws IOException {
-    return ((FileTime) Files.getAttribute(file, attribute)).to(TimeUnit.NANOSECONDS);
-  }
-
-  byte[] toJson() {
-    ObjectNode json = Json.object();
-    ObjectNode ofSources = json.putObject("sources");
-    sources.forEach((file, source) ->
-        ofSources
-            .putArray(file.toString())
-            .add(source.checksum())
-            .add(source.modifiedNanos())
-            .add(source.statusChangedNanos()));
-    ObjectNode ofOutputs = json.putObject("outputs");
-    outputs.forEach((file, nanos) -> ofOutputs.put(file.toString(), nanos));
-    return Json.bytes(json);
-  }
-
-  /** Reads a record, unless its file is missing or damaged. */
-  static Optional<BuildRecord> read(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      var json = Json.parse(in.readAllBytes());
-      var record = new BuildRecord(new HashMap<>(), new HashMap<>());
-      json.required("sources")
-          .forEachEntry((name, state) ->
-              record.sources.put(
-                  Path.of(name),
-                  new Source(
-                      state.path(0).asLong(), state.path(1).asLong(), state.path(2).asLong())));
-      json.required("outputs")
-          .forEachEntry((name, nanos) -> record.outputs.put(Path.of(name), nanos.asLong()));
-      return Optional.of(record);
-    } catch (IOException | JacksonException _) {
-      return Optional.empty();
+      return new BuildRecord(stamps);
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException _) {
+      return new BuildRecord(Map.of());
     }
   }
 }

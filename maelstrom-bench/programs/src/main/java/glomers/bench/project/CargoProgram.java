@@ -79,10 +79,6 @@ record CargoProgram(
     return Json.parse(builder.run(directory, command, Map.of(), INSTALLATION));
   }
 
-  static String idOf(JsonNode member) {
-    return member.path("name").asString() + ":" + member.path("version").asString();
-  }
-
   /** Returns the target that has the given {@link #path} or main file, if Cargo knows one. */
   static Optional<CargoProgram> at(Path path, Builder builder) {
     return around(path, builder)
@@ -102,6 +98,7 @@ record CargoProgram(
   }
 
   private static List<Program> targets(Path directory, JsonNode member) {
+    String id = member.path("name").asString() + ":" + member.path("version").asString();
     List<Program> programs = new ArrayList<>();
     for (JsonNode target : member.path("targets")) {
       String kind = target.path("kind").path(0).asString();
@@ -112,8 +109,7 @@ record CargoProgram(
         String name = target.path("name").asString();
         boolean isDefaultRun =
             kind.equals("bin") && name.equals(member.path("default_run").asString(""));
-        programs.add(
-            new CargoProgram(directory, idOf(member), kind, name, main, features, isDefaultRun));
+        programs.add(new CargoProgram(directory, id, kind, name, main, features, isDefaultRun));
       }
     }
     return programs;
