@@ -16,7 +16,10 @@ final class Jdks {
 
   private static final Pattern REQUIRED_JAVA =
       Pattern.compile(
-          "(?:(?:release|source|target|java\\.version)>|JavaLanguageVersion\\.of\\(|JavaVersion\\.VERSION_|jvmToolchain\\()(\\d\\d)\\b");
+          "(?:(?:release|source|target|java\\.version)>|JavaVersion\\.VERSION_)(\\d\\d)\\b");
+
+  private static final Pattern GRADLE_TOOLCHAIN =
+      Pattern.compile("(?:JavaLanguageVersion\\.of|jvmToolchain)\\([\"']?(\\d*)");
 
   private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
@@ -35,12 +38,22 @@ final class Jdks {
   }
 
   /**
-   * Returns the user's default JDK, unless the project requires a newer one. The bench's own JDK is
-   * only the second choice, because older plugins and versions of Gradle fail on it.
+   * Returns the user's default JDK, unless the build tool itself requires a newer one. The bench's
+   * own JDK is only the second choice, because older plugins and versions of Gradle fail on it.
    */
   static Path toBuild(String configuration) {
-    int required = Math.max(1, highest(REQUIRED_JAVA, configuration));
+    // Gradle compiles with a project's toolchain, whichever JDK it runs on.
+    boolean hasToolchain = GRADLE_TOOLCHAIN.matcher(configuration).find();
+    int required = Math.max(1, hasToolchain ? 0 : highest(REQUIRED_JAVA, configuration));
     return ofUser().findFirst().filter(home -> version(home) >= required).orElse(OWN_HOME);
+  }
+
+  /** Returns whether a Gradle project asks for a toolchain of the bench's version. */
+  static boolean needsOwnToolchain(String configuration) {
+    return GRADLE_TOOLCHAIN
+        .matcher(configuration)
+        .results()
+        .anyMatch(it -> it.group(1).equals(String.valueOf(OWN_VERSION)));
   }
 
   /**

@@ -17,8 +17,8 @@ import java.util.zip.ZipFile;
 /**
  * Compiles a module with Maven or Gradle, and asks that tool for the module's class path.
  *
- * <p>The tool runs on the user's default JDK, or on the bench's JDK if the build file names a newer
- * Java than the user's. Gradle's {@code applicationDefaultJvmArgs} are passed on.
+ * <p>The tool runs on the JDK that {@link Jdks#toBuild} chooses. Gradle's {@code
+ * applicationDefaultJvmArgs} are passed on.
  */
 enum JvmBuildTool {
   MAVEN("Maven") {
@@ -41,21 +41,27 @@ enum JvmBuildTool {
       Path root =
           SourceTree.nearestFile(module, GRADLE_SETTINGS).map(Path::getParent).orElse(module);
       String configuration =
-          SourceTree.text(
-              Stream.of(module, root)
-                  .flatMap(directory -> GRADLE_BUILDS.stream().map(directory::resolve))
-                  .toList());
+          Stream.of(module, root)
+              .flatMap(directory -> GRADLE_BUILDS.stream().map(directory::resolve))
+              .map(SourceTree::code)
+              .collect(Collectors.joining("\n"));
       Path report = Path.of(builder.output(module) + ".classpath");
       List<String> command =
-          List.of(
-              wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
-              "--quiet",
-              "--init-script",
-              builder.resource("class-path.gradle").toString(),
-              "-Dorg.gradle.configuration-cache=false",
-              "-PmaelstromBenchModule=" + module,
-              "-PmaelstromBenchReport=" + report,
-              "maelstromBenchClassPath");
+          new ArrayList<>(
+              List.of(
+                  wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
+                  "--quiet",
+                  "--init-script",
+                  builder.resource("class-path.gradle").toString(),
+                  "-Dorg.gradle.configuration-cache=false",
+                  "-PmaelstromBenchModule=" + module,
+                  "-PmaelstromBenchReport=" + report,
+                  "maelstromBenchClassPath"));
+      if (Jdks.needsOwnToolchain(configuration)) {
+        // Gradle may not find this JDK. The property replaces the user's list, so it is not always
+        // set.
+        command.add("-Porg.gradle.java.installations.paths=" + Jdks.OWN_HOME);
+      }
       Map<String, String> environment = Map.of("JAVA_HOME", Jdks.toBuild(configuration).toString());
       builder.run(root, command, environment, "https://gradle.org/install");
       List<String> lines = SourceTree.text(report).lines().toList();

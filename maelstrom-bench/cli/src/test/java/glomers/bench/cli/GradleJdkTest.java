@@ -1,0 +1,57 @@
+package glomers.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.project.Repository;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how Gradle is started if the user's JDK is 17. Its stand-in prints that, and fails. */
+@Tag("integration")
+final class GradleJdkTest {
+  private static final String OWN_HOME = System.getProperty("java.home");
+
+  @TempDir Path directory;
+
+  private String start(String build) throws Exception {
+    Repository repository = Repository.in(directory);
+    repository.write("build.gradle.kts", build);
+    repository.write(
+        "src/main/java/Echo.java", "class Echo { void main() { IO.print(\"echo_ok\"); } }");
+    repository.write("gradle/wrapper/gradle-wrapper.jar", "");
+    repository.writeExecutable("gradlew", "#!/bin/sh\necho \"on $JAVA_HOME with $*\"\nexit 1\n");
+    repository.write("../jdk17/release", "JAVA_VERSION=\"17.0.15\"\n");
+    Map<String, String> environment =
+        Map.of(
+            "JAVA_HOME", directory.resolve("jdk17").toString(),
+            "XDG_CACHE_HOME", directory.resolve("cache").toString());
+    return BenchCli.inOwnJvm(repository.root(), environment, "1 --no-store").err();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kotlin { jvmToolchain(21) }",
+        "java { toolchain.languageVersion = JavaLanguageVersion.of(21); sourceCompatibility = JavaVersion.VERSION_21 }"
+      })
+  void a_toolchain_does_not_move_gradle_to_another_jdk(String build) throws Exception {
+    assertThat(start(build)).contains("/jdk17 with").doesNotContain("installations.paths");
+  }
+
+  @Test
+  void gradle_is_offered_the_jdk_of_the_bench_as_a_toolchain() throws Exception {
+    assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }"))
+        .contains("/jdk17 with", "org.gradle.java.installations.paths=" + OWN_HOME);
+  }
+
+  @Test
+  void without_a_toolchain_gradle_runs_on_a_jdk_that_can_compile_the_project() throws Exception {
+    assertThat(start("// jvmToolchain(17)\njava { sourceCompatibility = JavaVersion.VERSION_21 }"))
+        .contains(OWN_HOME + " with");
+  }
+}
