@@ -46,7 +46,7 @@ final class LoadedChallengesTest {
   void the_nodes_of_each_challenge_can_share_their_loaded_classes(Class<?> program)
       throws Exception {
     assertThat(
-            LoadedProgram.load(List.of(placeOf(program)), program.getName(), List.of())
+            LoadedProgram.load(List.of(placeOf(program)), program.getName(), List.of(), () -> false)
                 .diagnostic())
         .isEmpty();
   }
@@ -55,7 +55,10 @@ final class LoadedChallengesTest {
   void new_arguments_for_a_loaded_program_are_validated() throws Exception {
     LoadedProgram best =
         LoadedProgram.load(
-            List.of(placeOf(BroadcastProgram.class)), BroadcastProgram.class.getName(), List.of());
+            List.of(placeOf(BroadcastProgram.class)),
+            BroadcastProgram.class.getName(),
+            List.of(),
+            () -> false);
     assertThat(best.with(List.of())).isSameAs(best);
     assertThat(best.with(List.of("--step", "flood"))).isNotSameAs(best);
     assertThatIllegalArgumentException()

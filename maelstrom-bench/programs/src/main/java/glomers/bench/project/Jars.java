@@ -123,15 +123,17 @@ final class Jars {
    * than the bench's or is not built on {@code maelstrom-core}.
    */
   private static boolean needsOwnJvm(Path file) throws IOException {
-    Optional<String> main = mainClass(file).map(name -> name.replace('.', '/') + ".class");
-    if (main.isEmpty() || Files.isDirectory(file)) {
-      return false;
-    }
+    // A missing main class is reported when the program is loaded.
+    int requiredJava = Files.isDirectory(file) ? 0 : requiredJava(file);
+    return requiredJava > Jdks.OWN_VERSION || requiredJava > 0 && !usesCore(file);
+  }
+
+  /** Returns whether a file is a jar that includes {@code maelstrom-core}, or refers to it. */
+  static boolean usesCore(Path file) {
     try (var classPath = new URLClassLoader(new URL[] {file.toUri().toURL()}, null)) {
-      return requiredJava(file) > Jdks.OWN_VERSION
-          || classPath.findResource(main.get()) != null
-              && classPath.findResource(CORE + "runtime/Nodes.class") == null
-              && !refersToCore(file);
+      return classPath.findResource(CORE + "runtime/Nodes.class") != null || refersToCore(file);
+    } catch (IOException _) {
+      return false;
     }
   }
 

@@ -77,7 +77,7 @@ final class JavaStylesTest {
   @ParameterizedTest
   @MethodSource("programs")
   void a_program_passes_with_generated_codecs(Path program) throws Exception {
-    var loaded = LoadedProgram.load(List.of(classes), mainClass(program), List.of());
+    var loaded = LoadedProgram.load(List.of(classes), mainClass(program), List.of(), () -> false);
 
     assertPasses(TestResult.of(loaded, options(program)));
   }
@@ -97,7 +97,7 @@ final class JavaStylesTest {
     assertThat(
             List.of(
                 NamedPrograms.simulated(program),
-                LoadedProgram.load(List.of(classes), mainClass(program), List.of()),
+                LoadedProgram.load(List.of(classes), mainClass(program), List.of(), () -> false),
                 NamedPrograms.processes(jarOf(program))))
         .map(runtime -> TestResult.of(runtime, untilItFails).text())
         .allSatisfy(text -> assertThat(text).contains("1.50 arrived as 1.5"));

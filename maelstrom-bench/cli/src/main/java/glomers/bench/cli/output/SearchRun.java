@@ -105,6 +105,10 @@ public record SearchRun(
     Supplier<Search> search =
         () -> {
           var current = new SearchSpace(runtimes.program(), space.given(), runtimes.arguments());
+          if (runtimes.hidesGuarantees()) {
+            terminal.println(
+                "The search cannot read the guarantees that a traced Java program declares, so it assumes the defaults. To choose the faults, pass --nemesis.");
+          }
           Probe probe = probe(current, terminal);
           long startNanos = clock.nanoTime();
           var schedule =

@@ -167,7 +167,8 @@ final class LoadedProgramTest {
 
   private static LoadedProgram load(String field) throws IOException, ReflectiveOperationException {
     Path classes = CLASSES.get(field);
-    return LoadedProgram.load(List.of(classes), classes.getFileName() + ".Program", List.of());
+    return LoadedProgram.load(
+        List.of(classes), classes.getFileName() + ".Program", List.of(), () -> false);
   }
 
   @ParameterizedTest
