@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how Gradle is started if the user's JDK is 17. Its stand-in prints that, and fails. */
+/**
+ * Tests the start of Gradle if the user's JDK is 17, with a wrapper that prints its arguments and
+ * fails.
+ */
 @Tag("integration")
 final class GradleJdkTest {
   private static final String OWN_HOME = System.getProperty("java.home");
@@ -24,7 +27,8 @@ final class GradleJdkTest {
     repository.write(
         "src/main/java/Echo.java", "class Echo { void main() { IO.print(\"echo_ok\"); } }");
     repository.write("gradle/wrapper/gradle-wrapper.jar", "");
-    repository.writeExecutable("gradlew", "#!/bin/sh\necho \"on $JAVA_HOME with $*\"\nexit 1\n");
+    repository.writeExecutable(
+        "gradlew", "#!/bin/sh\necho \"on $JAVA_HOME with $* and $BENCH_JDK\"\nexit 1\n");
     repository.write("../jdk17/release", "JAVA_VERSION=\"17.0.15\"\n");
     Map<String, String> environment =
         Map.of(
@@ -40,13 +44,13 @@ final class GradleJdkTest {
         "java { toolchain.languageVersion = JavaLanguageVersion.of(21); sourceCompatibility = JavaVersion.VERSION_21 }"
       })
   void a_toolchain_does_not_move_gradle_to_another_jdk(String build) throws Exception {
-    assertThat(start(build)).contains("/jdk17 with").doesNotContain("installations.paths");
+    assertThat(start(build)).contains("/jdk17 with");
   }
 
   @Test
   void gradle_is_offered_the_jdk_of_the_bench_as_a_toolchain() throws Exception {
     assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }"))
-        .contains("/jdk17 with", "org.gradle.java.installations.paths=" + OWN_HOME);
+        .contains("/jdk17 with", "installations.fromEnv=BENCH_JDK", "and " + OWN_HOME);
   }
 
   @Test

@@ -19,7 +19,7 @@ final class Jdks {
           "(?:(?:release|source|target|java\\.version)>|JavaVersion\\.VERSION_)(\\d\\d)\\b");
 
   private static final Pattern GRADLE_TOOLCHAIN =
-      Pattern.compile("(?:JavaLanguageVersion\\.of|jvmToolchain)\\([\"']?(\\d*)");
+      Pattern.compile("JavaLanguageVersion|jvmToolchain");
 
   private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
@@ -46,14 +46,6 @@ final class Jdks {
     boolean hasToolchain = GRADLE_TOOLCHAIN.matcher(configuration).find();
     int required = Math.max(1, hasToolchain ? 0 : highest(REQUIRED_JAVA, configuration));
     return ofUser().findFirst().filter(home -> version(home) >= required).orElse(OWN_HOME);
-  }
-
-  /** Returns whether a Gradle project asks for a toolchain of the bench's version. */
-  static boolean needsOwnToolchain(String configuration) {
-    return GRADLE_TOOLCHAIN
-        .matcher(configuration)
-        .results()
-        .anyMatch(it -> it.group(1).equals(String.valueOf(OWN_VERSION)));
   }
 
   /**

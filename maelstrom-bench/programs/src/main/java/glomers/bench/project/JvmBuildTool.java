@@ -47,22 +47,22 @@ enum JvmBuildTool {
               .collect(Collectors.joining("\n"));
       Path report = Path.of(builder.output(module) + ".classpath");
       List<String> command =
-          new ArrayList<>(
-              List.of(
-                  wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
-                  "--quiet",
-                  "--init-script",
-                  builder.resource("class-path.gradle").toString(),
-                  "-Dorg.gradle.configuration-cache=false",
-                  "-PmaelstromBenchModule=" + module,
-                  "-PmaelstromBenchReport=" + report,
-                  "maelstromBenchClassPath"));
-      if (Jdks.needsOwnToolchain(configuration)) {
-        // Gradle may not find this JDK. The property replaces the user's list, so it is not always
-        // set.
-        command.add("-Porg.gradle.java.installations.paths=" + Jdks.OWN_HOME);
-      }
-      Map<String, String> environment = Map.of("JAVA_HOME", Jdks.toBuild(configuration).toString());
+          List.of(
+              wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
+              "--quiet",
+              "--init-script",
+              builder.resource("class-path.gradle").toString(),
+              "-Dorg.gradle.configuration-cache=false",
+              "-Porg.gradle.java.installations.fromEnv=BENCH_JDK", // a possible toolchain
+              "-PmaelstromBenchModule=" + module,
+              "-PmaelstromBenchReport=" + report,
+              "maelstromBenchClassPath");
+      Map<String, String> environment =
+          Map.of(
+              "JAVA_HOME",
+              Jdks.toBuild(configuration).toString(),
+              "BENCH_JDK",
+              Jdks.OWN_HOME.toString());
       builder.run(root, command, environment, "https://gradle.org/install");
       List<String> lines = SourceTree.text(report).lines().toList();
       return Result.of(
