@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
@@ -55,19 +55,12 @@ record BuildRecord(Map<Path, Stamp> stamps) {
   }
 
   byte[] toBytes() {
-    return stamps.keySet().stream().map(this::line).collect(Collectors.joining()).getBytes(UTF_8);
-  }
-
-  private String line(Path file) {
-    Stamp stamp = stamps.get(file);
-    return stamp.modifiedNanos
-        + " "
-        + stamp.statusChangedNanos
-        + " "
-        + stamp.checksum
-        + " "
-        + file
-        + "\n";
+    var text = new StringBuilder();
+    stamps.forEach((file, it) ->
+        text.append(
+            PlainText.format(
+                "%d %d %d %s\n", it.modifiedNanos, it.statusChangedNanos, it.checksum, file)));
+    return text.toString().getBytes(UTF_8);
   }
 
   /** Reads a record, which is empty if its file is missing or damaged. */
