@@ -107,7 +107,7 @@ public record SearchRun(
           var current = new SearchSpace(runtimes.program(), space.given(), runtimes.arguments());
           if (runtimes.hidesGuarantees()) {
             terminal.println(
-                "The search cannot read the guarantees that a traced Java program declares, so it assumes the defaults. To choose the faults, pass --nemesis.");
+                "The search cannot read the guarantees of a traced Java program, so it assumes the defaults.");
           }
           Probe probe = probe(current, terminal);
           long startNanos = clock.nanoTime();
