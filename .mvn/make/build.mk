@@ -26,8 +26,8 @@ BENCH_SOURCES := $(BENCH_POMS) $(BENCH_POMS:pom.xml=src/main) $(COURSE) $(MODULE
 
 # `make --always-make` deletes the records.
 always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)
-environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES MVN,$(name)=$(call quoted,$($(name))))
-build-programs = @$(always-make) $(environment) WRAP_PROSE=$(call quoted,$(wrap-prose)) sh .mvn/scripts/build.sh $(1)
+environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES,$(name)=$(call quoted,$($(name))))
+build-programs = @$(always-make) $(environment) $(MAVEN_ENVIRONMENT) sh .mvn/scripts/build.sh $(1)
 
 $(BUILT): target/built-%: need-jdk
 	$(call build-programs,bench $(filter-out bench,$*))

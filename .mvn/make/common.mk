@@ -15,9 +15,6 @@ word-of-shell = $(if $(strip $(foreach c,$(shell-syntax),$(findstring $(c),$(1))
 # Expands the tilde in a variable such as FILE=~/Node.java, which zsh, fish and dash pass on as it is.
 with-home = $(if $(filter ~/%,$(firstword $(1))),$(HOME)$(patsubst ~/%,/%,$(1)),$(1))
 
-# Breaks the lines of its input between words, but only for a terminal.
-wrap-prose = if [ -t 1 ] && command -v fmt > /dev/null; then fmt -w 80; else cat; fi
-
 # Finds a program on the PATH. The semicolon makes GNU make 4.2 start a shell, which `command` needs.
 on-path = $(shell command -v $(1);)
 
@@ -27,7 +24,8 @@ export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_
 # Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
 # Without jansi.noreset, Maven 3.8 ends with an escape code, even in batch mode.
-MVN := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS="-Djansi.noreset=true $$MAVEN_OPTS" mvn --batch-mode --no-transfer-progress
+MAVEN_ENVIRONMENT := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS="-Djansi.noreset=true $$MAVEN_OPTS"
+MVN := $(MAVEN_ENVIRONMENT) mvn --batch-mode --no-transfer-progress
 
 BENCH := maelstrom-bench/target/maelstrom-bench.jar
 

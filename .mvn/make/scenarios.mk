@@ -126,7 +126,7 @@ define maelstrom-test
 $(need-step)
 $(call need-disk,$(1))
 $(call need-harness,$(call without-program,$(1)))
-@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | $(wrap-prose)
+@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | sh .mvn/scripts/wrap-prose.sh
 $(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))
 endef
 

@@ -1,37 +1,92 @@
 #!/bin/sh
-# Builds programs until all are up to date. A PROGRAM is one of the MODULES, `bench`, or `all` for the complete build, which alone
-# trains the bench's ahead-of-time cache. build.mk provides the variables.
+# Builds programs until all are up to date. A PROGRAM is a module's folder, `bench`, or `all` for the complete build, which alone
+# trains the bench's ahead-of-time cache. build.mk provides the constants MODULES, BENCH, CORE_SOURCES and BENCH_SOURCES.
 #
 # Usage, in the repository's root:  build.sh PROGRAM...
-# shellcheck disable=SC2034,SC2086,SC2153 source=/dev/null
+# shellcheck shell=dash source=/dev/null
 . .mvn/scripts/checksums.sh
-only='-Dmaven.test.skip --also-make --projects'
 
-select_program() {
-  record=target/built-$1 jar=$1/target/$1.jar sources="$CORE_SOURCES $1/pom.xml $1/src/main"
-  case $1 in all | bench) jar=$BENCH sources="$CORE_SOURCES $BENCH_SOURCES" ;; esac
-  if [ $1 = all ]; then outputs="$jar ${jar%.jar}.aot"; else outputs=$jar; fi
+record_of() {
+  local program="$1"
+  echo "target/built-$program"
+}
+
+jar_of() {
+  local program="$1"
+  case $program in
+    all | bench) echo "$BENCH" ;;
+    *) echo "$program/target/$program.jar" ;;
+  esac
+}
+
+sources_of() {
+  local program="$1"
+  case $program in
+    all | bench) echo "$CORE_SOURCES $BENCH_SOURCES" ;;
+    *) echo "$CORE_SOURCES $program/pom.xml $program/src/main" ;;
+  esac
+}
+
+outputs_of() {
+  local program="$1"
+  case $program in
+    all) echo "$BENCH ${BENCH%.jar}.aot" ;;
+    *) jar_of "$program" ;;
+  esac
+}
+
+are_built() {
+  local program
+  for program in "$@"; do
+    [ -x "$(jar_of "$program")" ] || return 1
+    is_up_to_date "$(record_of "$program")" "$(sources_of "$program")" "$(outputs_of "$program")" || return 1
+  done
+}
+
+# Runs Maven with the remaining arguments, and records the checksums of the PROGRAMS that it produces. Exits if Maven fails.
+package() {
+  local programs="$1" program
+  shift
+  for program in $programs; do
+    rm -f "$(record_of "$program")"
+    begin_build "$(record_of "$program")" "$(sources_of "$program")"
+  done
+  mvn --batch-mode --no-transfer-progress package "$@" 2>&1 | sh .mvn/scripts/maven-progress.sh || exit
+  for program in $programs; do
+    end_build "$(record_of "$program")" "$(sources_of "$program")" "$(outputs_of "$program")"
+  done
+}
+
+announce() {
+  local text="$1"
+  echo "$text" | sh .mvn/scripts/wrap-prose.sh
 }
 
 build() {
-  results=$1 options="$only $1" text="Building $1."
-  case $1 in
-    all) results="all bench $MODULES" options=-DskipTests text='Building all programs. This takes about a minute, or up to three minutes the first time.' ;;
-    bench) options="$only maelstrom-bench/cli" text='Building the bench. This takes about 30 seconds, or up to two minutes the first time.' ;;
+  local program="$1"
+  case $program in
+    all)
+      announce 'Building all programs. This takes about a minute, or up to three minutes the first time.'
+      package "all bench $MODULES" -DskipTests
+      ;;
+    bench)
+      announce 'Building the bench. This takes about 30 seconds, or up to two minutes the first time.'
+      package bench -Dmaven.test.skip --also-make --projects maelstrom-bench/cli
+      ;;
+    *)
+      announce "Building $program."
+      package "$program" -Dmaven.test.skip --also-make --projects "$program"
+      ;;
   esac
-  echo "$text" | eval "$WRAP_PROSE"
-  for each in $results; do select_program $each && rm -f $record && begin_build; done
-  eval "$MVN package $options" 2>&1 | sh .mvn/scripts/maven-progress.sh || exit
-  for each in $results; do select_program $each && end_build; done
 }
 
-# A file that is saved during one build can outdate any program, so another round follows each round that has built something.
-for round in 1 2 3 4; do
-  is_done=true
-  for program; do
-    select_program $program && [ -x $jar ] && is_up_to_date && continue
-    [ $round != 4 ] || { echo "The sources changed during each of three builds. Stop whatever writes them, and try again." >&2; exit 1; }
-    is_done=false && build $program
+are_built "$@" && exit 0
+# A file that is saved during one build can outdate any program, so each round ends with a check of all programs.
+for _ in 1 2 3; do
+  for program in "$@"; do
+    are_built "$program" || build "$program"
   done
-  if $is_done; then break; fi
+  are_built "$@" && exit 0
 done
+echo "The sources changed during each of three builds. Stop whatever writes them, and try again." >&2
+exit 1

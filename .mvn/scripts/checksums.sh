@@ -1,20 +1,58 @@
-# Decides whether a build is up to date. `sources` and `outputs` list its paths, and the file `record` holds their checksums.
-# shellcheck shell=sh disable=SC2016,SC2086,SC2154
+# Decides whether a build is up to date. A successful build writes a record: a file with the checksums of its sources and outputs.
+# SOURCES and OUTPUTS are lists of files, folders and patterns, separated by spaces.
+# shellcheck shell=dash
 
-on_files() {
-  paths=$1 && shift
+# Runs a command with the files under PATHS as further arguments. A long list of files takes several runs.
+run_on_files() {
+  local paths="$1"
+  shift
   # Editors, Finder and Python create files of their own.
+  # shellcheck disable=SC2086 # the list must be split
   find -L $paths -type f ! -name '.*.sw?' ! -name '*[~#]' ! -name .DS_Store ! -name '*.pyc' -exec "$@" {} + 2> /dev/null
 }
 
-checksum() { on_files "$1" cksum | LC_ALL=C sort | cksum; }
-is_up_to_date() { [ -s "$record" ] && [ "$(checksum "$sources" && checksum "$outputs")" = "$(cat "$record")" ]; }
-begin_build() { mkdir -p "${record%/*}" && checksum "$sources" > "$record.start"; }
-
-# Checksums miss an edit that was undone. The record stays empty if a source's status change time lies between the start and now.
-end_build() {
-  [ -f "$record.start" ] && : > "$record" || return 0
-  next_older='LC_ALL=C QUOTING_STYLE=literal ls -Lct "$@" | grep -A 1 -Fx "$1"'
-  on_files "$sources" sh -c "$next_older" sh "./$record" "./$record.start" | grep -qvF "./$record" ||
-    { cat "$record.start" && checksum "$outputs"; } > "$record"
+# Prints one checksum of the names and contents of all files under PATHS.
+checksum() {
+  local paths="$1"
+  run_on_files "$paths" cksum | LC_ALL=C sort | cksum
 }
+
+is_up_to_date() {
+  local record="$1" sources="$2" outputs="$3"
+  [ -s "$record" ] && [ "$(checksum "$sources" && checksum "$outputs")" = "$(cat "$record")" ]
+}
+
+# Saves the checksum of the sources that the build is about to read. The time of that file marks the start of the build.
+begin_build() {
+  local record="$1" sources="$2"
+  mkdir -p "${record%/*}"
+  checksum "$sources" > "$record.start"
+}
+
+# Writes the record of a successful build. If a source was saved during the build, the record stays empty, so that the build is
+# repeated. Checksums alone would miss an edit that the compiler has read, and that was then undone.
+end_build() {
+  local record="$1" sources="$2" outputs="$3"
+  [ -f "$record.start" ] || return 0
+  : > "$record" # its time marks the end of the build
+  if ! was_saved_between "./$record.start" "./$record" "$sources"; then
+    { cat "$record.start" && checksum "$outputs"; } > "$record"
+  fi
+}
+
+# Succeeds if a source was saved after the file START and before the file END. In a list that is sorted by time, another name than
+# START then follows END. `find -cnewer` would be simpler, but BusyBox lacks it.
+was_saved_between() {
+  local start="$1" end="$2" sources="$3"
+  list_newest_first "$sources" "$start" "$end" |
+    grep -Fx -A 1 -e "$end" |               # keeps END and the next name, and separates such pairs with --
+    grep -Fxqv -e "$end" -e "$start" -e '--' # looks for any other line
+}
+
+# Lists the files under PATHS and the remaining arguments by their status change time, which even `cp -p` and `mv` update.
+list_newest_first() (
+  paths=$1
+  shift
+  export LC_ALL=C QUOTING_STYLE=literal
+  run_on_files "$paths" ls -Lct "$@"
+)

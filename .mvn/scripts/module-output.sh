@@ -3,22 +3,28 @@
 #
 # Usage:  module-output.sh discard VERSION IS_STRICT    in the workspace's root, before the build
 #         module-output.sh record VERSION               in a module, after it has been compiled
-# shellcheck disable=SC2034,SC2086 source=/dev/null
+# shellcheck shell=dash disable=SC2086 source=/dev/null
 . "${0%/*}/checksums.sh"
 action=$1 version=$2
 
 visit_module() {
+  local out=target
   [ -d src ] || return 0
-  case $PWD in */maelstrom-bench/cli) out=../target ;; *) out=target ;; esac
-  visit main "$out/classes $out/*-$version.jar" "$out/generated-sources $out/maven-status/*/compile $out/*-markers"
-  visit test "$out/test-classes $out/*-$version-tests.jar" "$out/generated-test-sources $out/maven-status/*/testCompile"
+  case $PWD in */maelstrom-bench/cli) out=../target ;; esac
+  visit $out/main.cksum src/main "$out/classes $out/*-$version.jar" "$out/generated-sources $out/maven-status/*/compile $out/*-markers"
+  visit $out/test.cksum src/test "$out/test-classes $out/*-$version-tests.jar" "$out/generated-test-sources $out/maven-status/*/testCompile"
 }
 
 visit() {
-  sources="pom.xml ../pom.xml ../../pom.xml src/$1" outputs=$2 intermediates=$3 record=$out/$1.cksum
-  if [ $action = record ]; then end_build; return; fi
-  if $hides_warnings || ! is_up_to_date; then rm -rf $outputs $intermediates $record; fi
-  begin_build
+  local record="$1" sources="pom.xml ../pom.xml ../../pom.xml $2" outputs="$3" intermediates="$4"
+  if [ $action = record ]; then
+    end_build "$record" "$sources" "$outputs"
+    return
+  fi
+  if $hides_warnings || ! is_up_to_date "$record" "$sources" "$outputs"; then
+    rm -rf $outputs $intermediates $record
+  fi
+  begin_build "$record" "$sources"
 }
 
 if [ $action = record ]; then visit_module; exit; fi
