@@ -14,6 +14,9 @@ valid-variables:
 need-jdk: valid-variables
 	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
+# Runs Maven once no other build of this checkout is running. build.sh takes the same lock.
+locked-mvn = . .mvn/scripts/build-lock.sh && acquire_build_lock && $(MVN)
+
 # A scenario needs the bench and its module's program. A reader's FILE replaces that program.
 built = target/built-$(if $(FILE),bench,$(1))
 BUILT := $(addprefix target/built-,bench $(MODULES))
@@ -48,19 +51,19 @@ classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's
 log-only-tests := -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
 test: need-jdk
 	$(if $(MODULE),@echo "Compiling $(MODULE) and its dependencies for the tests. This can take a minute.")
-	$(if $(MODULE),@)$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -DargLine=-Dsimulated.maxSeeds=1 \
+	$(if $(MODULE),@)$(locked-mvn) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -DargLine=-Dsimulated.maxSeeds=1 \
 		-Dtest=$(call classes-of,$(MODULE)) $(log-only-tests),-Pstrict spotless:check forbiddenapis:check)
 
 # Limits Javadoc to the types that maelstrom-bench/docs/api.md lists. The phase before the goal builds the jars, without
 # which the goal would compile everything again.
 only-api = "-Dapi.sources=$$(paste -s -d , .mvn/api-sources.txt)"
 javadoc: need-jdk
-	$(MVN) --quiet process-test-classes javadoc:aggregate $(only-api)
+	$(locked-mvn) --quiet process-test-classes javadoc:aggregate $(only-api)
 	@echo "See target/reports/apidocs/index.html"
 
 # Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
 sbom: need-jdk
-	$(MVN) --quiet package -DskipTests -Dsbom.phase=package --projects maelstrom-bench/cli --also-make
+	$(locked-mvn) --quiet package -DskipTests -Dsbom.phase=package --projects maelstrom-bench/cli --also-make
 
 # The bundle includes the course's scenarios as a list for `suite`. Each scenario starts the user's ./run.sh with the
 # challenge number, such as 3a.
@@ -75,7 +78,7 @@ bundle: build
 ARTIFACTS := $(CURDIR)/target/artifacts
 REPOSITORY := local/gossip-glomers
 artifacts: need-jdk
-	$(MVN) --quiet deploy -Prelease $(only-api) -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
+	$(locked-mvn) --quiet deploy -Prelease $(only-api) -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
 		-DaltDeploymentRepository=$(call quoted,libraries::file:$(ARTIFACTS)) \
 		--projects maelstrom-bench/cli --also-make
 	@echo "The libraries are in $(ARTIFACTS). To use them, add the following to your POM:"
@@ -94,7 +97,7 @@ site: need-jdk
 	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
 	@rm -rf $(SITE)
-	$(MVN) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
+	$(locked-mvn) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 
 clean:

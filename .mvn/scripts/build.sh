@@ -4,6 +4,7 @@
 #
 # Usage, in the repository's root:  build.sh PROGRAM...
 # shellcheck shell=dash source=/dev/null
+. .mvn/scripts/build-lock.sh
 . .mvn/scripts/checksums.sh
 
 record_of() {
@@ -80,7 +81,9 @@ build() {
   esac
 }
 
+# A running build has deleted the records of its programs, so this check needs no lock.
 are_built "$@" && exit 0
+acquire_build_lock
 # A file that is saved during one build can outdate any program, so each round ends with a check of all programs.
 for _ in 1 2 3; do
   for program in "$@"; do

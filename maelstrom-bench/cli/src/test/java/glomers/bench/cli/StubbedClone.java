@@ -18,7 +18,8 @@ final class StubbedClone {
   static final String MAELSTROM_RAN = "Maelstrom ran";
 
   private static final String TOOLS =
-      "sh awk cat chmod cksum date echo find grep head ls mkdir printf readlink rm sed sort touch tr";
+      "sh awk cat chmod cksum date echo find grep head ls mkdir mkfifo mktemp printf readlink rm sed"
+          + " sort touch tr";
 
   /** Creates the programs that a test has not installed. */
   private static final String MAVEN =
@@ -61,12 +62,17 @@ final class StubbedClone {
 
   /** Runs make with only the clone's own programs on the PATH, and returns its output. */
   static String make(Repository clone, String arguments, String... more) throws IOException {
+    return TestPrograms.output(command(clone, arguments, more));
+  }
+
+  /** Returns the command that {@link #make} runs. */
+  static ProcessBuilder command(Repository clone, String arguments, String... more) {
     var make = new ProcessBuilder(assumeInstalled("make").toString());
     make.command().addAll(CommandLines.split(arguments));
     make.command().addAll(List.of(more));
     make.environment().clear();
     make.environment().put("PATH", clone.root().resolve("bin").toString());
     make.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return TestPrograms.output(make.directory(clone.root().toFile()));
+    return make.directory(clone.root().toFile());
   }
 }
