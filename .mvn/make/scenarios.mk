@@ -77,9 +77,9 @@ arguments = $(strip $(test-flags) --bin $(3) $(tool-args) $(call after-dashes,$(
 # A scenario whose challenge has limits sets this variable.
 course-limits :=
 
-# The course's limits apply neither to a run in which nodes are killed, nor to a sweep. A variable such as eb-one.limits replaces
-# them, which lets CI ignore the latency on a busy machine.
-limit-flags = $(and $(course-limits),$(if $(call has-disk,$@)$(filter --runs,$(argument-words)),,$(or $($@.limits),$(course-limits))))
+# The course's limits do not apply to DISK=1, which kills nodes. A variable such as eb-one.limits replaces them, which lets CI ignore
+# the latency on a busy machine.
+limit-flags = $(and $(course-limits),$(if $(call has-disk,$@),,$(or $($@.limits),$(course-limits))))
 
 # These three functions run the test tool with the given arguments, and show its command.
 test-without-limits = $(call word-of-shell,$(HARNESS)) test $(1)

@@ -182,11 +182,11 @@ final class ScenarioTargetsTest {
 
   @ParameterizedTest
   @CsvSource({"--runs 20 --nemesis partition", "--runs=20"})
-  void the_limits_do_not_apply_to_a_sweep(String flags) throws IOException {
+  void the_limits_apply_to_a_sweep(String flags) throws IOException {
     installBench(0);
     assertThat(make("3d", "ARGS=--simulate " + flags))
         .containsOnlyOnce("bench ran")
-        .doesNotContain(LIMITS_OF_3D, "limits", "Error");
+        .contains("bench ran: test " + LIMITS_OF_3D);
   }
 
   @Test
