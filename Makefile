@@ -1,7 +1,7 @@
 # The 15 scenarios of Gossip Glomers. Each has the course's number and a short name, so `make 3b` and `make mnb` both run multi-node
 # broadcast. A module's name runs all of its scenarios: `make broadcast`.
 #
-#   $(call built,MODULE)            builds the module's jar, and the test bench
+#   $(call built,MODULE)            builds MODULE/target/MODULE.jar, also for a module that you add, and the test bench
 #   $(call maelstrom-test,FLAGS)    runs `maelstrom test FLAGS`, on our test bench if Maelstrom is not installed
 #   course-limits                   fail the scenario if its run exceeds them
 #   solution-options                are passed to our nodes, after `--`

@@ -18,9 +18,7 @@ need-jdk: valid-variables
 locked-mvn = . .mvn/scripts/build-lock.sh && acquire_build_lock && $(MVN)
 
 # A scenario needs the bench and its module's program. A reader's FILE replaces that program.
-built = target/built-$(if $(FILE),bench,$(1))
-BUILT := $(addprefix target/built-,bench $(MODULES))
-.PHONY: $(BUILT)
+built = need-build-of-$(if $(FILE),bench,$(1))
 
 CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(foreach dir,maelstrom-core maelstrom-core/codecs,$(dir)/pom.xml $(dir)/src/main)
 # The playground includes the lessons. The shell lists the modules, because the wildcard function of make 3.81 can crash.
@@ -32,7 +30,7 @@ always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=targe
 environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES,$(name)=$(call quoted,$($(name))))
 build-programs = @$(always-make) $(environment) $(MAVEN_ENVIRONMENT) sh .mvn/scripts/build.sh $(1)
 
-$(BUILT): target/built-%: need-jdk
+need-build-of-%: need-jdk
 	$(call build-programs,bench $(filter-out bench,$*))
 
 build: need-jdk

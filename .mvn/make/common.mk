@@ -42,10 +42,11 @@ challenge-of = $(firstword $(subst -, ,$(call name-of,$(1))))
 flags-of = $(call column,$(1),2)
 limits-of = $(call column,$(1),3)
 title-of = $(call column,$(1),4)
-module-of = $(word 2,$(call column,$(1),7))
 simpler-step-of = $(word 3,$(call column,$(1),7))
 node-options-of = $(call column,$(1),8)
 
+# A reader's own rule is not in the list, so its module is the one that it builds.
+module-of = $(or $(word 2,$(call column,$(1),7)),$(patsubst need-build-of-%,%,$(firstword $(filter need-build-of-%,$^))))
 jar-of = $(1)/target/$(1).jar
 
 .PHONY: $(SCENARIOS) $(CHALLENGES) $(MODULES) scenarios modules

@@ -17,16 +17,19 @@ ifneq ($(filter list all simulate swarm play perf,$(MAKECMDGOALS)),)
 $(error make $(MAKECMDGOALS) runs our solutions. To check your file, name its challenge, as in: make 3b FILE=$(call word-of-shell,$(FILE)))
 endif
 
+need-challenge = $(if $(filter $@,$(SCENARIOS)),,$(error FILE needs a challenge of the course instead of $@, as in: make 3b FILE=$(call word-of-shell,$(FILE))))
+
 ifneq ($(MAELSTROM),)
 define maelstrom-test
+$(need-challenge)
 $(call need-harness,$(call without-program,$(1)))
-@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): your file "$(call quoted,$(FILE))
+@echo "$(heading): your file "$(call quoted,$(FILE))
 @$(call quoted,$(JDK))/bin/java -cp $(BENCH) glomers.bench.project.StartScript $(call challenge-of,$@) $(call quoted,$(FILE)) target/your-$@
 $(call run-test,$(strip $(call test-flags,$@,$(call without-program,$(1))) --bin target/your-$@ $(ARGS)))
 endef
 else
 # One check covers all scenarios of a challenge, and their limits, so it replaces their recipes.
-maelstrom-test :=
+maelstrom-test = $(need-challenge)
 CHECKS := $(CHALLENGES:%=check-%)
 .PHONY: $(CHECKS)
 $(foreach s,$(SCENARIOS),$(eval $(s): check-$(call challenge-of,$(s))))

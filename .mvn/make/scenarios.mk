@@ -36,8 +36,8 @@ with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
 # system's temporary directory.
 DISK :=
-STORING := broadcast g-counter kafka-log txn-rw-register
-has-disk = $(and $(DISK),$(filter $(STORING),$(call module-of,$(1))))
+STORING_NOTHING := echo unique-ids
+has-disk = $(and $(DISK),$(filter-out $(STORING_NOTHING),$(call module-of,$(1))))
 kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
 	$(if $(on-bench),--max-down all)
 with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $(call kills,$(1))
@@ -122,11 +122,14 @@ solution-options :=
 # Separates the course's flags from our program, because DISK adds flags before it, and FILE replaces it.
 without-program = $(filter-out --bin %.jar,$(1))
 
+# Names the scenario and the test tool. A reader's own rule has no challenge.
+heading = $(if $(call challenge-of,$@),$(call challenge-of,$@) ($@),$@) on $(HARNESS_NAME)
+
 define maelstrom-test
 $(need-step)
 $(call need-disk,$(1))
 $(call need-harness,$(call without-program,$(1)))
-@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))" | sh .mvn/scripts/wrap-prose.sh
+@echo "$(heading): $$($(describe-program))" | sh .mvn/scripts/wrap-prose.sh
 $(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(solution-options)))
 endef
 

@@ -24,7 +24,21 @@ sources_of() {
   local program="$1"
   case $program in
     all | bench) echo "$CORE_SOURCES $BENCH_SOURCES" ;;
-    *) echo "$CORE_SOURCES $program/pom.xml $program/src/main" ;;
+    *)
+      if is_solution "$program"; then
+        echo "$CORE_SOURCES $program/pom.xml $program/src/main"
+      else
+        echo "$CORE_SOURCES */pom.xml */src/main" # a reader's own module may depend on any other
+      fi
+      ;;
+  esac
+}
+
+is_solution() {
+  local program="$1"
+  case " $MODULES " in
+    *" $program "*) return 0 ;;
+    *) return 1 ;;
   esac
 }
 
@@ -79,6 +93,10 @@ build() {
       package "$program" -Dmaven.test.skip --also-make --projects "$program"
       ;;
   esac
+  if [ ! -x "$(jar_of "$program")" ]; then
+    echo "Maven built no executable $(jar_of "$program"). The POM needs its folder's name as its artifactId, and the plugins of echo/pom.xml." >&2
+    exit 1
+  fi
 }
 
 # A running build has deleted the records of its programs, so this check needs no lock.

@@ -4,6 +4,10 @@
 # Reads the table of steps in a module's lesson, and prints which step runs, where its source is, and which simpler step
 # also passes. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
 
+# A reader's own module may have no lesson.
+lesson=$1/README.md
+[ -f "$lesson" ] || lesson=/dev/null
+
 awk -v module="$1" -v step="$2" -v simpler="$3" '
 # A row starts with: | [`name`](source) |
 /^\| \[`/ {
@@ -24,4 +28,4 @@ END {
     print "step " step ", in " source[step]
   }
 }
-' "$1/README.md"
+' "$lesson"

@@ -169,6 +169,52 @@ final class RebuildTest {
     assertThat(make("3b FILE=My.java")).containsOnlyOnce("Building").contains("Building the bench");
   }
 
+  /** Copies a rule of the Makefile for a module that is not part of the course. */
+  private void addOwnRule() throws IOException {
+    clone.write("mine/src/main/java/Node.java", "old\n");
+    clone.write(
+        "GNUmakefile",
+        """
+        include Makefile
+        mine: $(call built,mine)
+        \t$(call maelstrom-test,-w echo --bin mine/target/mine.jar)
+        """);
+  }
+
+  @Test
+  void a_readers_own_rule_builds_and_tests_its_module() throws IOException {
+    addOwnRule();
+    assertThat(make("mine"))
+        .containsSubsequence("Building mine.", "\nmine on ", "mine/src/main/java", MAELSTROM_RAN)
+        .doesNotContain("awk");
+    assertThat(make("mine")).contains(MAELSTROM_RAN).doesNotContain("Building");
+
+    String source = "mine/src/main/java/Node.java";
+    run("echo new > " + source);
+    assertMakeBuildsOnce(new Edit("mine", source, List.of("mine/target/mine.jar")), "new");
+
+    run("echo dependency > " + SOLUTION);
+    assertThat(make("mine")).contains("Building mine.");
+  }
+
+  @Test
+  void a_readers_own_rule_does_not_ignore_a_variable() throws IOException {
+    addOwnRule();
+    assertThat(make("--dry-run mine DISK=1")).contains("--nemesis kill", "--data");
+    assertThat(make("mine FILE=My.java")).contains("FILE needs a challenge of the course");
+  }
+
+  @Test
+  void a_module_that_builds_no_program_is_named() throws IOException {
+    addOwnRule();
+    make("3b");
+    clone.write("during-build", "rm mine/target/mine.jar");
+
+    assertThat(make("mine"))
+        .containsOnlyOnce("Building")
+        .contains("Maven built no executable mine/target/mine.jar", "Error");
+  }
+
   @Test
   void clean_deletes_only_the_output_of_our_modules() throws IOException {
     make("build");
