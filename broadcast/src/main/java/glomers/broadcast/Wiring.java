@@ -1,5 +1,6 @@
 package glomers.broadcast;
 
+import glomers.broadcast.hub.HubMessage;
 import glomers.broadcast.hub.HubNode;
 import glomers.broadcast.limits.ValueMeter;
 import glomers.broadcast.messages.Gossip;
@@ -27,7 +28,7 @@ final class Wiring {
 
   /** The constructor of {@link HubNode}. */
   interface HubFactory {
-    HubNode create(Context context, Duration round, boolean isDirect, long maxMessageBytes);
+    HubNode create(Context context, Duration round, long maxMessageBytes);
   }
 
   private Wiring() {}
@@ -54,16 +55,14 @@ final class Wiring {
     return withMemoryLimit(Gossip.class, newNode, node -> node.values).promising(Guarantees.star());
   }
 
-  static NodeProgram<Request, glomers.broadcast.hub.Gossip> hub(HubFactory newNode) {
+  static NodeProgram<Request, HubMessage> hub(HubFactory newNode) {
     var program =
         NodeProgram.of(
             Request.class,
-            glomers.broadcast.hub.Gossip.class,
+            HubMessage.class,
             (context, options) -> {
               long maxMessageBytes = options.maxMessageBytes();
-              Duration round = round(options);
-              boolean isDirect = round.isZero();
-              var node = newNode.create(context, round, isDirect, maxMessageBytes);
+              var node = newNode.create(context, round(options), maxMessageBytes);
               var meter = new ValueMeter(node.values(), options);
               return new MemoryLimit<>(context, options, node, meter);
             });

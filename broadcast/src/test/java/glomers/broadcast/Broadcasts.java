@@ -1,7 +1,7 @@
 package glomers.broadcast;
 
 import glomers.bench.script.ScriptedCluster;
-import glomers.broadcast.hub.Gossip;
+import glomers.broadcast.hub.HubMessage;
 import glomers.broadcast.hub.HubNode;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
@@ -26,7 +26,7 @@ public final class Broadcasts {
   }
 
   /** Returns the step {@code hub} with its message types, for tests that wrap or call its node. */
-  public static NodeProgram<Request, Gossip> hub() {
+  public static NodeProgram<Request, HubMessage> hub() {
     return Wiring.hub(HubNode::new);
   }
 

@@ -1,5 +1,7 @@
 package glomers.broadcast;
 
+import glomers.broadcast.hub.HubMessage;
+import glomers.broadcast.messages.Gossip;
 import glomers.core.runtime.CodecAgreement;
 import glomers.core.runtime.Nodes;
 import glomers.core.testing.PipedLesson;
@@ -15,9 +17,9 @@ class MessagesTest {
         FloodNode.Forward.class,
         RetryNode.Forward.class,
         RetryNode.ForwardOk.class,
-        glomers.broadcast.messages.Gossip.class,
-        glomers.broadcast.hub.Gossip.class,
-        glomers.broadcast.hub.Gossip.Values.class);
+        Gossip.class,
+        HubMessage.class,
+        HubMessage.Values.class);
   }
 
   @Test

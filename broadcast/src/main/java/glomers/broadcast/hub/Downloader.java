@@ -1,7 +1,7 @@
 package glomers.broadcast.hub;
 
-import glomers.broadcast.hub.Gossip.Download;
-import glomers.broadcast.hub.Gossip.Values;
+import glomers.broadcast.hub.HubMessage.Download;
+import glomers.broadcast.hub.HubMessage.Values;
 import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.node.Context;

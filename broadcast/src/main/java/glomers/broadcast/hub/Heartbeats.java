@@ -1,7 +1,7 @@
 package glomers.broadcast.hub;
 
-import glomers.broadcast.hub.Gossip.Pull;
-import glomers.broadcast.hub.Gossip.Push;
+import glomers.broadcast.hub.HubMessage.Pull;
+import glomers.broadcast.hub.HubMessage.Push;
 import glomers.core.gossip.VersionVector;
 import glomers.core.node.Context;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package glomers.broadcast.hub;
 
-import glomers.broadcast.hub.Gossip.DirectPush;
-import glomers.broadcast.hub.Gossip.Download;
-import glomers.broadcast.hub.Gossip.Pull;
-import glomers.broadcast.hub.Gossip.Push;
-import glomers.broadcast.hub.Gossip.Values;
+import glomers.broadcast.hub.HubMessage.DirectPush;
+import glomers.broadcast.hub.HubMessage.Download;
+import glomers.broadcast.hub.HubMessage.Pull;
+import glomers.broadcast.hub.HubMessage.Push;
+import glomers.broadcast.hub.HubMessage.Values;
 import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
  * <p>Despite these faults, a value reaches every node that is connected in both directions to a
  * node that has it, unless its node had no disk and crashed before replicating it.
  */
-public final class HubNode implements Node<Request, Gossip> {
+public final class HubNode implements Node<Request, HubMessage> {
 
   /** A leaf relays to the hub what it gains from an exchange with a leaf that may be cut off. */
   private static final Duration LEAF_ROUND = Duration.ofMillis(100);
@@ -59,13 +59,13 @@ public final class HubNode implements Node<Request, Gossip> {
   /**
    * Creates a node, and restores its values from the journal if it has one.
    *
-   * @param round how long the hub collects values before it relays them
-   * @param isDirect whether to push a client's value to all nodes, which saves a hop
+   * @param round how long the hub collects values before it relays them. Zero selects direct
+   *     mode, which saves the hop through the hub
    * @param maxMessageBytes the size at which a message ends after the current value
    */
-  public HubNode(Context context, Duration round, boolean isDirect, long maxMessageBytes) {
+  public HubNode(Context context, Duration round, long maxMessageBytes) {
     this.context = context;
-    this.isDirect = isDirect;
+    isDirect = round.isZero();
     hub = context.members().getFirst();
     replica = new Replica(context, maxMessageBytes);
     puller = new Puller(context, replica, this::store);
@@ -103,7 +103,7 @@ public final class HubNode implements Node<Request, Gossip> {
   }
 
   @Override
-  public void onPeerMessage(Message<Gossip> message) {
+  public void onPeerMessage(Message<HubMessage> message) {
     switch (message.body()) {
       case Push push -> {
         store(message.src(), push.segments());

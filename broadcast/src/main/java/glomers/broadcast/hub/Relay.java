@@ -1,6 +1,6 @@
 package glomers.broadcast.hub;
 
-import glomers.broadcast.hub.Gossip.Push;
+import glomers.broadcast.hub.HubMessage.Push;
 import glomers.core.gossip.VersionVector;
 import glomers.core.node.Context;
 import java.time.Duration;

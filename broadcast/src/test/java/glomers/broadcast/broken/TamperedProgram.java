@@ -1,7 +1,7 @@
 package glomers.broadcast.broken;
 
 import glomers.broadcast.Broadcasts;
-import glomers.broadcast.hub.Gossip;
+import glomers.broadcast.hub.HubMessage;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
@@ -9,9 +9,9 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 
 /** Wraps the real program so that subclasses can each inject one bug. */
-abstract class TamperedProgram implements NodeProgram<Request, Gossip> {
+abstract class TamperedProgram implements NodeProgram<Request, HubMessage> {
 
-  private final NodeProgram<Request, Gossip> real = Broadcasts.hub();
+  private final NodeProgram<Request, HubMessage> real = Broadcasts.hub();
 
   @Override
   public final Class<Request> requestType() {
@@ -19,12 +19,12 @@ abstract class TamperedProgram implements NodeProgram<Request, Gossip> {
   }
 
   @Override
-  public final Class<Gossip> peerMessageType() {
+  public final Class<HubMessage> peerMessageType() {
     return real.peerMessageType();
   }
 
   @Override
-  public Node<Request, Gossip> create(Context context, Options options) {
+  public Node<Request, HubMessage> create(Context context, Options options) {
     return real.create(context, options);
   }
 }

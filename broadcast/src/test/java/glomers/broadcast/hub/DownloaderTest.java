@@ -6,10 +6,10 @@ import static glomers.core.testing.NodeDriver.to;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.broadcast.Origin;
-import glomers.broadcast.hub.Gossip.Download;
-import glomers.broadcast.hub.Gossip.Pull;
-import glomers.broadcast.hub.Gossip.Push;
-import glomers.broadcast.hub.Gossip.Values;
+import glomers.broadcast.hub.HubMessage.Download;
+import glomers.broadcast.hub.HubMessage.Pull;
+import glomers.broadcast.hub.HubMessage.Push;
+import glomers.broadcast.hub.HubMessage.Values;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.testing.NodeDriver;

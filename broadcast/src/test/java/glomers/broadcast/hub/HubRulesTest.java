@@ -7,10 +7,10 @@ import static glomers.core.testing.NodeDriver.to;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.broadcast.Origin;
-import glomers.broadcast.hub.Gossip.DirectPush;
-import glomers.broadcast.hub.Gossip.Pull;
-import glomers.broadcast.hub.Gossip.Push;
-import glomers.broadcast.hub.Gossip.Values;
+import glomers.broadcast.hub.HubMessage.DirectPush;
+import glomers.broadcast.hub.HubMessage.Pull;
+import glomers.broadcast.hub.HubMessage.Push;
+import glomers.broadcast.hub.HubMessage.Values;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.testing.NodeDriver;
@@ -319,7 +319,7 @@ final class HubRulesTest {
     leaf.takeSent();
   }
 
-  private static List<Sent> toLeaves(Gossip message) {
+  private static List<Sent> toLeaves(HubMessage message) {
     return List.of(to("n1", message), to("n2", message));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
 import glomers.broadcast.Broadcasts;
-import glomers.broadcast.hub.Gossip.Values;
+import glomers.broadcast.hub.HubMessage.Values;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
