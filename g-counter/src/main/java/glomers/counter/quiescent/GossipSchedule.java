@@ -5,13 +5,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 
-/** Chooses the peers to gossip with in each round, in round-robin order. */
+/**
+ * Chooses the peers to gossip with in each round, in round-robin order. A <em>rotation</em> is the
+ * number of rounds that it takes to contact all peers.
+ *
+ * <p>The backoff rule is: <em>a peer that has an unanswered message is skipped for one rotation
+ * after each message to it</em>, so a partition costs few messages. Any message from the peer ends
+ * its backoff. A new state ends the backoff too, unless the peer has several unanswered messages,
+ * which suggest that it is unreachable.
+ */
 final class GossipSchedule {
 
   private static final class Peer {
-    long dueInRound;
+    /** The messages that expect a reply, and were sent since this peer's last message arrived. */
     int unansweredMessages;
+
+    long skippedThroughRound;
+
+    /** Whether this node owes the peer a reply. */
     boolean awaitsReply;
+
+    void endBackoff() {
+      skippedThroughRound = 0;
+    }
   }
 
   /** All peers, the least recently contacted first. */
@@ -35,17 +51,20 @@ final class GossipSchedule {
   List<String> nextRound(Set<String> upToDate) {
     round++;
     return peers.keySet().stream()
-        .filter(name -> round >= peers.get(name).dueInRound)
+        .filter(name -> round > peers.get(name).skippedThroughRound)
         .filter(name -> !upToDate.contains(name) || peers.get(name).awaitsReply)
         .limit(peersPerRound)
         .toList();
   }
 
-  /** Backs off from a peer that owes a reply, for one rotation through all peers. */
   void onSent(String name, boolean expectsReply) {
     Peer peer = peers.get(name);
-    peer.unansweredMessages += expectsReply ? 1 : 0;
-    peer.dueInRound = round + 1 + (peer.unansweredMessages > 0 ? peers.size() / peersPerRound : 0);
+    if (expectsReply) {
+      peer.unansweredMessages++;
+    }
+    if (peer.unansweredMessages > 0) {
+      peer.skippedThroughRound = round + roundsPerRotation();
+    }
     peer.awaitsReply = false;
     peers.putLast(name, peer);
   }
@@ -53,14 +72,15 @@ final class GossipSchedule {
   void onReceived(String name, boolean expectsReply) {
     Peer peer = peers.get(name);
     peer.unansweredMessages = 0;
-    peer.dueInRound = round;
+    peer.endBackoff();
     peer.awaitsReply = expectsReply;
   }
 
-  /** Ends the backoff of peers that owe only one reply, because they are probably reachable. */
   void onStateChanged() {
-    peers.values().stream()
-        .filter(peer -> peer.unansweredMessages == 1)
-        .forEach(peer -> peer.dueInRound = round);
+    peers.values().stream().filter(peer -> peer.unansweredMessages == 1).forEach(Peer::endBackoff);
+  }
+
+  private int roundsPerRotation() {
+    return peers.size() / peersPerRound;
   }
 }
