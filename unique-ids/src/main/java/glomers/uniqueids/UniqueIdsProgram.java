@@ -6,7 +6,7 @@ import glomers.core.runtime.Step;
 /**
  * Challenge 2: unique IDs.
  *
- * <p>Each step is a complete solution. {@link Guarantees} lists the faults that each step
+ * <p>Each step is a node that runs on its own. {@link Guarantees} lists the faults that each step
  * tolerates, and {@link Wiring} turns each node into a program.
  */
 public final class UniqueIdsProgram {
