@@ -96,7 +96,10 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
     switch (request.body()) {
       case Send send -> replies.once(request, () -> replies.reply(request, append(send)));
       case Poll(Map<String, Long> from) -> context.reply(request, log.poll(from, stableTime() + 1));
-      case CommitOffsets(Map<String, Long> offsets) -> commit(request, offsets);
+      case CommitOffsets(Map<String, Long> offsets) -> {
+        committed.merge(offsets); // idempotent, so a retry needs no deduplication
+        context.reply(request, new CommitOffsetsOk());
+      }
       case ListCommittedOffsets(List<String> keys) ->
           context.reply(request, new ListCommittedOffsetsOk(committed.of(keys)));
     }
@@ -111,19 +114,6 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
     log.append(time, send);
     ownMessages.add(new Stamped(time, send.key(), send.msg()));
     return new SendOk(time);
-  }
-
-  /**
-   * Merges a consumer's offsets. Merging is idempotent, so the reply stays out of the cache, where
-   * it would displace the reply to a send.
-   */
-  private void commit(Message<Request> request, Map<String, Long> offsets) {
-    if (replies.isDuplicate(request)) {
-      replies.once(request, () -> {}); // resends the error that the memory limit has cached
-    } else {
-      committed.merge(offsets);
-      context.reply(request, new CommitOffsetsOk());
-    }
   }
 
   /** Returns the time up to which no node can issue another timestamp. */

@@ -64,6 +64,17 @@ public record LogMeter(
             && offsets.entrySet().stream().allMatch(this::isCommitted);
   }
 
+  /** The node merges a commit without consulting the cache, which holds only refused commits. */
+  @Override
+  public boolean repeatRefusal(Message<Request> request) {
+    boolean wasRefused =
+        request.body() instanceof CommitOffsets && MemoryLimit.Meter.super.isRetry(request);
+    if (wasRefused) {
+      replies.orElseThrow().once(request, () -> {}); // resends the cached error
+    }
+    return wasRefused;
+  }
+
   private boolean isCommitted(Map.Entry<String, Long> offset) {
     OptionalLong stored = committed.of(offset.getKey());
     return stored.isPresent() && stored.getAsLong() >= offset.getValue();

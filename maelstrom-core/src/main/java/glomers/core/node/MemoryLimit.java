@@ -117,6 +117,14 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
               : error;
       cache.once(request, () -> cache.reply(request, reply));
     }
+
+    /**
+     * Repeats the refusal if the request is a duplicate of a refused one, and returns whether it
+     * has done so. A meter needs this method only for writes that its node does not deduplicate.
+     */
+    default boolean repeatRefusal(Message<R> request) {
+      return false;
+    }
   }
 
   /** Leaves most of the default heap of 256 MiB for messages and for data from other nodes. */
@@ -179,7 +187,9 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
         return;
       }
     }
-    node.onRequest(request);
+    if (!meter.repeatRefusal(request)) {
+      node.onRequest(request);
+    }
   }
 
   private void requireRoomFor(long growthBytes, Optional<R> request) {
