@@ -147,9 +147,14 @@ public final class FileDisk implements Disk {
   /** Replaces a journal of an earlier format with a copy that has a header. */
   private void migrate(long size) throws IOException {
     FileChannel copy = location.openReplacement();
-    var replacement = new Replacement(copy, JournalHeader.create(copy));
-    copy(size, copy);
-    switchTo(replacement);
+    try {
+      var replacement = new Replacement(copy, JournalHeader.create(copy));
+      copy(size, copy);
+      switchTo(replacement);
+    } catch (IOException e) {
+      location.discard(copy, e);
+      throw e;
+    }
   }
 
   /** Writes the first bytes of the journal's file at the target's position. */
@@ -188,7 +193,7 @@ public final class FileDisk implements Disk {
         replacement = new Replacement(temporary, JournalHeader.create(temporary));
         write(pieces, temporary);
       } catch (IOException | RuntimeException e) {
-        temporary.close();
+        location.discard(temporary, e);
         throw e;
       }
       synchronized (this) {
@@ -288,8 +293,13 @@ public final class FileDisk implements Disk {
       header.orElseThrow().markAsSynced();
       return;
     }
-    write(batch.appends.iterator(), batch.replacement.channel());
-    switchTo(batch.replacement);
+    try {
+      write(batch.appends.iterator(), batch.replacement.channel());
+      switchTo(batch.replacement);
+    } catch (IOException e) {
+      location.discard(batch.replacement.channel(), e);
+      throw e;
+    }
     synchronized (this) {
       isReplacing = false;
       notifyAll();

@@ -20,8 +20,10 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32;
 
 /**
- * A journal stored as lines of text. The first line names the format and the node. Every other line
- * holds a record as JSON, followed by the CRC-32 of all these lines up to that point:
+ * A journal stored as lines of text. On a real disk, the file has format 3: it starts with a {@link
+ * JournalHeader}, which records how much of the rest has been synced. The next line names the format
+ * of the records, and the node. Every other line holds a record as JSON, followed by the CRC-32 of
+ * all lines below the header up to that point:
  *
  * <pre>
  * maelstrom-core journal 1, node n0, records added
@@ -29,18 +31,17 @@ import java.util.zip.CRC32;
  * {"slot":"n0@1x2","sum":9} 1d6a8096
  * </pre>
  *
- * <p>Format 1 has a single record type, which the first line names. Format 2 is used for a sealed
- * family of record types. Its first line is {@code maelstrom-core journal 2, node n0}, and each
- * line starts with its type's name and a space. Record fields can be null in both formats. A family
- * also opens a file in format 1 whose record type belongs to it, and the first call to {@link
- * #compactIfNeeded} converts that file.
+ * <p>Records of format 1 have a single type, which the line above them names. Format 2 is used for a
+ * sealed family of record types. That line is then {@code maelstrom-core journal 2, node n0}, and
+ * each record starts with its type's name and a space. Record fields can be null in both formats. A
+ * family also opens records of format 1 whose type belongs to it, and the first call to {@link
+ * #compactIfNeeded} converts them.
  *
- * <p>A file of format 3 has a {@link JournalHeader} above these lines, which records how much of
- * them has been synced. A power failure can corrupt only the lines beyond that length, so recovery
- * truncates the journal at the first corrupt one, and logs that. It syncs the remaining records
- * before the node sends any message. If a synced line is corrupt or missing, the node exits.
+ * <p>A power failure can corrupt only the lines beyond the synced length, so recovery truncates the
+ * journal at the first corrupt one, and logs that. It syncs the remaining records before the node
+ * sends any message. If a synced line is corrupt or missing, the node exits.
  *
- * <p>A file without that header gets one when it is opened. In such a file, an empty line, which is
+ * <p>A file without the header gets one when it is opened. In such a file, an empty line, which is
  * not checksummed, marks everything above it as synced. If it has no empty lines, only its last
  * line may be incomplete.
  *

@@ -124,6 +124,15 @@ record JournalLocation(Path file, Consumer<String> log) {
     Files.move(temporaryFile(), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
+  /** Deletes and closes the temporary file after a failure, because it may have filled the disk. */
+  void discard(FileChannel replacement, Exception failure) {
+    try (replacement) {
+      Files.deleteIfExists(temporaryFile());
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
   private FileChannel openTemporaryFile() throws IOException {
     FileChannel opened = FileChannel.open(temporaryFile(), CREATE, READ, WRITE);
     return lockOrAwait(opened, temporaryFile()) ? opened : openTemporaryFile();

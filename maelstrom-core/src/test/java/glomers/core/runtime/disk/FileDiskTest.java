@@ -143,10 +143,35 @@ final class FileDiskTest {
   void an_interrupted_snapshot_leaves_nothing_in_the_next_one() {
     Iterator<byte[]> failing = Arrays.asList(FULL_BATCH, null).iterator();
     assertThatThrownBy(() -> disk.replace(failing)).isInstanceOf(NullPointerException.class);
+    assertThat(root.resolve(SNAPSHOT)).doesNotExist();
     disk.replace(line("short"));
     acknowledge();
 
     assertThat(content()).isEqualTo("short\n");
+  }
+
+  @Test
+  void a_snapshot_that_cannot_be_synced_is_deleted() {
+    files.isBroken = true;
+    disk.replace(line("snapshot"));
+    acknowledge();
+
+    assertThat(failures.poll()).hasMessageContaining("Input/output error");
+    assertThat(root.resolve(SNAPSHOT)).doesNotExist();
+  }
+
+  @Test
+  void a_failed_upgrade_deletes_its_copy_and_keeps_the_journal() throws IOException {
+    disk.close();
+    Files.writeString(root.resolve(JOURNAL), "an earlier format\n");
+    open();
+    files.isBroken = true;
+
+    assertThatThrownBy(() -> disk.recoverUpTo("an earlier format\n".length()))
+        .hasMessage("Input/output error");
+
+    assertThat(root.resolve(SNAPSHOT)).doesNotExist();
+    assertThat(root.resolve(JOURNAL)).hasContent("an earlier format\n");
   }
 
   @Test
