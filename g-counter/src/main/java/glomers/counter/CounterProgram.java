@@ -7,8 +7,9 @@ import glomers.counter.quiescent.QuiescentNode;
 /**
  * Challenge 4: a grow-only counter.
  *
- * <p>Each step is a node that runs on its own, but an early step may fail the challenge. {@link Guarantees} lists the faults that each step
- * tolerates, and {@link Wiring} turns each node into a program.
+ * <p>Each step is a node that runs on its own, but an early step may fail the challenge. {@link
+ * Guarantees} lists the faults that each step tolerates, and {@link Wiring} turns each node into a
+ * program.
  */
 public final class CounterProgram {
 

@@ -7,8 +7,9 @@ import glomers.txn.deltas.DeltaTxnNode;
 /**
  * Challenge 6: totally available transactions.
  *
- * <p>Each step is a node that runs on its own, but an early step may fail the challenge. {@link Guarantees} lists the faults that each step
- * tolerates, and {@link Wiring} gives each node its options and its memory limit.
+ * <p>Each step is a node that runs on its own, but an early step may fail the challenge. {@link
+ * Guarantees} lists the faults that each step tolerates, and {@link Wiring} gives each node its
+ * options and its memory limit.
  */
 public final class TxnProgram {
 

@@ -59,8 +59,8 @@ public final class HubNode implements Node<Request, HubMessage> {
   /**
    * Creates a node, and restores its values from the journal if it has one.
    *
-   * @param round how long the hub collects values before it relays them. Zero selects direct
-   *     mode, which saves the hop through the hub
+   * @param round how long the hub collects values before it relays them. Zero selects direct mode,
+   *     which saves the hop through the hub
    * @param maxMessageBytes the size at which a message ends after the current value
    */
   public HubNode(Context context, Duration round, long maxMessageBytes) {

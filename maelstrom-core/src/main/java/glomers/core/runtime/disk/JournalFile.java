@@ -21,9 +21,9 @@ import java.util.zip.CRC32;
 
 /**
  * A journal stored as lines of text. On a real disk, the file has format 3: it starts with a {@link
- * JournalHeader}, which records how much of the rest has been synced. The next line names the format
- * of the records, and the node. Every other line holds a record as JSON, followed by the CRC-32 of
- * all lines below the header up to that point:
+ * JournalHeader}, which records how much of the rest has been synced. The next line names the
+ * format of the records, and the node. Every other line holds a record as JSON, followed by the
+ * CRC-32 of all lines below the header up to that point:
  *
  * <pre>
  * maelstrom-core journal 1, node n0, records added
@@ -31,8 +31,8 @@ import java.util.zip.CRC32;
  * {"slot":"n0@1x2","sum":9} 1d6a8096
  * </pre>
  *
- * <p>Records of format 1 have a single type, which the line above them names. Format 2 is used for a
- * sealed family of record types. That line is then {@code maelstrom-core journal 2, node n0}, and
+ * <p>Records of format 1 have a single type, which the line above them names. Format 2 is used for
+ * a sealed family of record types. That line is then {@code maelstrom-core journal 2, node n0}, and
  * each record starts with its type's name and a space. Record fields can be null in both formats. A
  * family also opens records of format 1 whose type belongs to it, and the first call to {@link
  * #compactIfNeeded} converts them.
