@@ -15,7 +15,7 @@ need-jdk: valid-variables
 	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
 
 # Runs Maven once no other build of this checkout is running. build.sh takes the same lock.
-locked-mvn = . .mvn/scripts/build-lock.sh && acquire_build_lock && $(MVN)
+locked-mvn = . .mvn/scripts/build-lock.sh && acquire_build_lock && $(MAVEN_ENVIRONMENT) $(MVN)
 
 # A scenario needs the bench and its module's program. A reader's FILE replaces that program.
 built = need-build-of-$(if $(FILE),bench,$(1))
@@ -27,7 +27,7 @@ BENCH_SOURCES := $(BENCH_POMS) $(BENCH_POMS:pom.xml=src/main) $(COURSE) $(MODULE
 
 # `make --always-make` deletes the records.
 always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)
-environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES,$(name)=$(call quoted,$($(name))))
+environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES MVN,$(name)=$(call quoted,$($(name))))
 build-programs = @$(always-make) $(environment) $(MAVEN_ENVIRONMENT) sh .mvn/scripts/build.sh $(1)
 
 need-build-of-%: need-jdk
@@ -84,10 +84,10 @@ artifacts: need-jdk
 	@echo "  <dependency><groupId>glomers</groupId><artifactId>maelstrom-core</artifactId><version>$$(.ci/version)</version></dependency>"
 
 format: need-jdk
-	$(MVN) --quiet -Psite spotless:apply
+	$(MAVEN_ENVIRONMENT) $(MVN) --quiet -Psite spotless:apply
 
 format-check: need-jdk
-	$(MVN) --quiet -Psite spotless:check
+	$(MAVEN_ENVIRONMENT) $(MVN) --quiet -Psite spotless:check
 
 # Compiles the solutions and the playground to JavaScript, and generates the website.
 SITE := maelstrom-bench/web/target/site

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds programs until all are up to date. A PROGRAM is a module's folder, `bench`, or `all` for the complete build, which alone
-# trains the bench's ahead-of-time cache. build.mk provides the constants MODULES, BENCH, CORE_SOURCES and BENCH_SOURCES.
+# trains the bench's ahead-of-time cache. build.mk provides the constants MODULES, BENCH, CORE_SOURCES, BENCH_SOURCES and MVN.
 #
 # Usage, in the repository's root:  build.sh PROGRAM...
 # shellcheck shell=dash source=/dev/null
@@ -66,7 +66,7 @@ package() {
     rm -f "$(record_of "$program")"
     begin_build "$(record_of "$program")" "$(sources_of "$program")"
   done
-  mvn --batch-mode --no-transfer-progress package "$@" 2>&1 | sh .mvn/scripts/maven-progress.sh || exit
+  $MVN package "$@" 2>&1 | sh .mvn/scripts/maven-progress.sh || exit
   for program in $programs; do
     end_build "$(record_of "$program")" "$(sources_of "$program")" "$(outputs_of "$program")"
   done

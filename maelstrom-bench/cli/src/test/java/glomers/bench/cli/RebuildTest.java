@@ -169,6 +169,16 @@ final class RebuildTest {
     assertThat(make("3b FILE=My.java")).containsOnlyOnce("Building").contains("Building the bench");
   }
 
+  @ParameterizedTest
+  @CsvSource({"3b", "test"})
+  void the_variable_mvn_replaces_the_maven_on_the_path(String target) throws IOException {
+    clone.writeExecutable("mvnw", "#!/bin/sh\necho \"wrapper ran: $*\"\nexec mvn \"$@\"\n");
+
+    assertThat(StubbedClone.make(clone, target, "MVN=./mvnw --offline"))
+        .contains("wrapper ran: --offline")
+        .doesNotContain("Error");
+  }
+
   /** Copies a rule of the Makefile for a module that is not part of the course. */
   private void addOwnRule() throws IOException {
     clone.write("mine/src/main/java/Node.java", "old\n");
