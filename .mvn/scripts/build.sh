@@ -60,16 +60,22 @@ are_built() {
 
 # Runs Maven with the remaining arguments, and records the checksums of the PROGRAMS that it produces. Exits if Maven fails.
 package() {
-  local programs="$1" program
+  local programs="$1" program starts
   shift
+  # The lock does not exclude every other build. With a shared start file, this build could record sources that it has never read.
+  mkdir -p target && starts=$(mktemp -d target/build-start.XXXXXXXX) || exit
   for program in $programs; do
     rm -f "$(record_of "$program")"
-    begin_build "$(record_of "$program")" "$(sources_of "$program")"
+    begin_build "$starts/$program" "$(sources_of "$program")"
   done
-  $MVN package "$@" 2>&1 | sh .mvn/scripts/maven-progress.sh || exit
+  if ! $MVN package "$@" 2>&1 | sh .mvn/scripts/maven-progress.sh; then
+    rm -rf "$starts"
+    exit 1
+  fi
   for program in $programs; do
-    end_build "$(record_of "$program")" "$(sources_of "$program")" "$(outputs_of "$program")"
+    end_build "$starts/$program" "$(record_of "$program")" "$(sources_of "$program")" "$(outputs_of "$program")"
   done
+  rm -rf "$starts"
 }
 
 announce() {

@@ -22,21 +22,21 @@ is_up_to_date() {
   [ -s "$record" ] && [ "$(checksum "$sources" && checksum "$outputs")" = "$(cat "$record")" ]
 }
 
-# Saves the checksum of the sources that the build is about to read. The time of that file marks the start of the build.
+# Saves the checksum of the sources that the build is about to read in the file START, whose time marks the start of the build.
 begin_build() {
-  local record="$1" sources="$2"
-  mkdir -p "${record%/*}"
-  checksum "$sources" > "$record.start"
+  local start="$1" sources="$2"
+  mkdir -p "${start%/*}"
+  checksum "$sources" > "$start"
 }
 
 # Writes the record of a successful build. If a source was saved during the build, the record stays empty, so that the build is
 # repeated. Checksums alone would miss an edit that the compiler has read, and that was then undone.
 end_build() {
-  local record="$1" sources="$2" outputs="$3"
-  [ -f "$record.start" ] || return 0
+  local start="$1" record="$2" sources="$3" outputs="$4"
+  [ -f "$start" ] || return 0
   : > "$record" # its time marks the end of the build
-  if ! was_saved_between "./$record.start" "./$record" "$sources"; then
-    { cat "$record.start" && checksum "$outputs"; } > "$record"
+  if ! was_saved_between "./$start" "./$record" "$sources"; then
+    { cat "$start" && checksum "$outputs"; } > "$record"
   fi
 }
 

@@ -17,14 +17,15 @@ visit_module() {
 
 visit() {
   local record="$1" sources="pom.xml ../pom.xml ../../pom.xml $2" outputs="$3" intermediates="$4"
+  local start="$record.start" # the name is fixed, because the two actions are separate processes
   if [ $action = record ]; then
-    end_build "$record" "$sources" "$outputs"
+    end_build "$start" "$record" "$sources" "$outputs"
     return
   fi
   if $hides_warnings || ! is_up_to_date "$record" "$sources" "$outputs"; then
     rm -rf $outputs $intermediates $record
   fi
-  begin_build "$record" "$sources"
+  begin_build "$start" "$sources"
 }
 
 if [ $action = record ]; then visit_module; exit; fi

@@ -51,7 +51,7 @@ final class BuildLockTest {
       mkdir -p $module/target
       printf '#!/bin/sh\\n# %s\\n' "$solution" > $module/target/$module.jar
       chmod +x $module/target/$module.jar
-      rm -r running
+      rm -rf running
       echo BUILD SUCCESS
       """;
 
@@ -93,6 +93,23 @@ final class BuildLockTest {
     Process first = startPaused("3b");
     clone.write(SOLUTION, "bug");
     killWithDescendants(startUntil("3b", WAITING).toHandle());
+
+    resume();
+
+    finish(first);
+    assertThat(clone.root().resolve("broadcast/target/broadcast.jar")).content().contains("bug");
+  }
+
+  @Test
+  void a_failed_build_after_make_clean_does_not_make_an_old_jar_count_as_built()
+      throws IOException {
+    finish(start("4"));
+    Process first = startPaused("3b");
+    clone.write(SOLUTION, "bug");
+    finish(start("clean")); // deletes the queue, so the next builds overlap with the first
+    Files.delete(clone.root().resolve("running"));
+    finish(start("4"));
+    assertThat(StubbedClone.make(clone, "3b MVN=false")).contains("Building broadcast.", "Error");
 
     resume();
 
