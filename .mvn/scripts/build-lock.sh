@@ -9,7 +9,10 @@
 acquire_build_lock() {
   local queue=target/build-queue pipe
   # The checkout may be on a file system without named pipes, such as a folder that a virtual machine shares.
-  own_pipe=$(mktemp -u "${TMPDIR:-/tmp}/glomers-build.XXXXXXXX") && mkfifo "$own_pipe" || exit
+  if ! own_pipe=$(mktemp -u /tmp/glomers-build.XXXXXXXX) || ! mkfifo "$own_pipe"; then
+    echo "Cannot create the build lock in /tmp. Start no other build of this checkout until this one has ended." >&2
+    return 0
+  fi
   trap 'rm -f "$own_pipe"' EXIT
   # A shell runs a trap only after its current command, so the pipe is not removed while Maven still runs.
   trap 'exit 130' HUP INT TERM

@@ -68,8 +68,9 @@ final class BuildLockTest {
   }
 
   @AfterEach
-  void noTwoBuildsHaveOverlapped() {
+  void noTwoBuildsHaveOverlapped() throws IOException {
     started.forEach(BuildLockTest::killWithDescendants);
+    deletePipesOfKilledBuilds();
     assertThat(clone.root().resolve("overlap")).doesNotExist();
   }
 
@@ -162,10 +163,29 @@ final class BuildLockTest {
     assertThat(finish(second)).contains(MAELSTROM_RAN);
   }
 
+  @Test
+  void a_build_needs_no_valid_tmpdir() throws IOException {
+    assertThat(finish(start("3b TMPDIR=missing"))).contains(MAELSTROM_RAN).doesNotContain("lock");
+  }
+
+  @Test
+  void a_build_that_cannot_create_the_lock_says_so_and_continues() throws IOException {
+    Files.delete(clone.root().resolve("bin/mkfifo"));
+
+    assertThat(finish(start("3b"))).contains("Cannot create the build lock", MAELSTROM_RAN);
+  }
+
+  private void deletePipesOfKilledBuilds() throws IOException {
+    Path queue = clone.root().resolve("target/build-queue");
+    if (Files.exists(queue)) {
+      for (String pipe : Files.readAllLines(queue)) {
+        Files.deleteIfExists(Path.of(pipe));
+      }
+    }
+  }
+
   private Process start(String target) throws IOException {
-    ProcessBuilder command = StubbedClone.command(clone, target).redirectErrorStream(true);
-    command.environment().put("TMPDIR", clone.root().toString()); // a killed build leaves a pipe
-    Process make = command.start();
+    Process make = StubbedClone.command(clone, target).redirectErrorStream(true).start();
     started.add(make.toHandle());
     return make;
   }
