@@ -23,7 +23,7 @@ acquire_build_lock() {
   while IFS= read -r pipe && [ "$pipe" != "$own_pipe" ]; do
     # A build that has ended has no pipe, and another user's pipe cannot be opened.
     if [ ! -p "$pipe" ] || [ ! -O "$pipe" ]; then continue; fi
-    $is_announced || echo "Waiting for another build of this checkout to end."
+    $is_announced || echo "Waiting for another make command that is running Maven in this checkout."
     is_announced=true
     await_end_of "$pipe" 2> /dev/null || [ ! -p "$pipe" ] || exit # the pipe may disappear before it is open
     rm -f "$pipe" # a killed build leaves its pipe behind

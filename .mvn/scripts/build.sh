@@ -25,20 +25,21 @@ sources_of() {
   case $program in
     all | bench) echo "$CORE_SOURCES $BENCH_SOURCES" ;;
     *)
-      if is_solution "$program"; then
-        echo "$CORE_SOURCES $program/pom.xml $program/src/main"
+      if is_own_module "$program"; then
+        echo "$CORE_SOURCES */pom.xml */src/main" # it may depend on any other module
       else
-        echo "$CORE_SOURCES */pom.xml */src/main" # a reader's own module may depend on any other
+        echo "$CORE_SOURCES $program/pom.xml $program/src/main"
       fi
       ;;
   esac
 }
 
-is_solution() {
+# Succeeds for a module that a reader has added.
+is_own_module() {
   local program="$1"
-  case " $MODULES " in
-    *" $program "*) return 0 ;;
-    *) return 1 ;;
+  case " all bench $MODULES " in
+    *" $program "*) return 1 ;;
+    *) return 0 ;;
   esac
 }
 
@@ -100,12 +101,15 @@ build() {
       ;;
   esac
   if [ ! -x "$(jar_of "$program")" ]; then
-    echo "Maven built no executable $(jar_of "$program"). The POM needs its folder's name as its artifactId, and the plugins of echo/pom.xml." >&2
+    echo "Maven built no executable $(jar_of "$program")." >&2
+    if is_own_module "$program"; then
+      echo "The POM needs its folder's name as its artifactId, and the plugins of echo/pom.xml." >&2
+    fi
     exit 1
   fi
 }
 
-# A running build has deleted the records of its programs, so this check needs no lock.
+# This check needs no lock, because a jar that another build is rewriting does not have the checksum in its record.
 are_built "$@" && exit 0
 acquire_build_lock
 # A file that is saved during one build can outdate any program, so each round ends with a check of all programs.

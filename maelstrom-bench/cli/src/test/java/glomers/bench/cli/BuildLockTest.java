@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
 final class BuildLockTest {
 
-  private static final String WAITING = "Waiting for another build";
+  private static final String WAITING = "Waiting for another make command";
   private static final String PAUSED = "Maven has paused";
 
   /**

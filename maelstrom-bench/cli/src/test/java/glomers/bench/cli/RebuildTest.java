@@ -222,7 +222,14 @@ final class RebuildTest {
 
     assertThat(make("mine"))
         .containsOnlyOnce("Building")
-        .contains("Maven built no executable mine/target/mine.jar", "Error");
+        .contains("Maven built no executable mine/target/mine.jar", "artifactId", "Error");
+  }
+
+  @Test
+  void a_missing_bench_gets_no_advice_about_a_readers_pom() throws IOException {
+    clone.write("during-build", "rm " + BENCH);
+
+    assertThat(make("3b")).contains("no executable " + BENCH).doesNotContain("artifactId");
   }
 
   @Test
