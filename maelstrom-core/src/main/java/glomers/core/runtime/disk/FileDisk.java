@@ -286,14 +286,15 @@ public final class FileDisk implements Disk {
   }
 
   private void commit(Batch batch) throws IOException {
-    archive.sync(); // the changes may refer to new blocks
     if (batch.replacement == null) {
+      archive.sync(); // the changes may refer to new blocks
       write(batch.appends.iterator(), channel);
       channel.force(false);
       header.orElseThrow().markAsSynced();
       return;
     }
     try {
+      archive.sync(); // the snapshot may refer to new blocks
       write(batch.appends.iterator(), batch.replacement.channel());
       switchTo(batch.replacement);
     } catch (IOException e) {

@@ -161,6 +161,17 @@ final class FileDiskTest {
   }
 
   @Test
+  void a_snapshot_whose_archive_cannot_be_synced_is_deleted() {
+    disk.archive().append(line("block"));
+    files.isBroken = true;
+    disk.replace(line("snapshot"));
+    acknowledge();
+
+    assertThat(failures.poll()).hasMessageContaining("Input/output error");
+    assertThat(root.resolve(SNAPSHOT)).doesNotExist();
+  }
+
+  @Test
   void a_failed_upgrade_deletes_its_copy_and_keeps_the_journal() throws IOException {
     disk.close();
     Files.writeString(root.resolve(JOURNAL), "an earlier format\n");
