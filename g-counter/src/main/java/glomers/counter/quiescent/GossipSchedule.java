@@ -7,7 +7,8 @@ import java.util.Set;
 
 /**
  * Chooses the peers to gossip with in each round, in round-robin order. A <em>rotation</em> is the
- * number of rounds that it takes to contact all peers.
+ * number of peers divided by the peers per round, rounded down. In that many rounds, a node can
+ * contact all or most of its peers.
  *
  * <p>The backoff rule is: <em>a peer that has an unanswered message is skipped for one rotation
  * after each message to it</em>, so a partition costs few messages. Any message from the peer ends
