@@ -36,8 +36,8 @@ with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
 # system's temporary directory.
 DISK :=
-STORING_NOTHING := echo unique-ids
-has-disk = $(and $(DISK),$(filter-out $(STORING_NOTHING),$(call module-of,$(1))))
+MODULES_WITHOUT_DISK := echo unique-ids
+has-disk = $(and $(DISK),$(filter-out $(MODULES_WITHOUT_DISK),$(call module-of,$(1))))
 kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
 	$(if $(on-bench),--max-down all)
 with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $(call kills,$(1))
