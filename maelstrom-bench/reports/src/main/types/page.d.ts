@@ -86,6 +86,8 @@ interface View {
   services: Record<string, string[] | undefined>;
   asked: Operation[];
   asks: Invocation[];
+  /** The output of each node's read at the end of the simulation. */
+  finalReads: Record<string, unknown>;
   ends: Record<string, string>;
   sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
   verdict: { kind: string; reason: string; cause: string; kinds: string[] };
@@ -158,16 +160,27 @@ declare class Timeline {
 }
 
 // kinds.js
+interface Cell {
+  value: unknown;
+  /** The offset or the key. */
+  under?: unknown;
+}
 interface WorkloadWords {
   asked(request: Invocation): string;
   reason(text: string): string;
-  holds(view: View, node: string): { isDone: boolean };
+  cells(view: View, output: unknown): Cell[];
+  label(cell: Cell): string;
+  coming(names: string, values: string): string;
+  everywhere(values: string): string;
+  odd?(view: View): string | undefined;
+  well(view: View): string;
 }
 declare const ANY: WorkloadWords;
 declare const KINDS: Record<string, WorkloadWords | undefined>;
 declare function listed(names: string[]): string;
 declare function bodyOf(sent: Sent): Record<string, any>;
 declare function nowOf(view: View): number;
+declare function readAt(view: View, node: string): unknown;
 declare function isComplete(view: View, operation: Operation): boolean;
 
 // cluster.js

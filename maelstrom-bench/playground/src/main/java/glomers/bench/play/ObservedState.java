@@ -52,7 +52,10 @@ record ObservedState(
   private static final int FIRST_OBSERVER = 1_000_000;
 
   private static final String POLLED = "\"poll_ok\"";
-  private static final long MAX_ANSWER_NANOS = 20 * Game.TURN_NANOS;
+
+  /** Allows for five nodes whose reads compete for one compare-and-set, at four turns each. */
+  private static final long MAX_ANSWER_NANOS = 25 * Game.TURN_NANOS;
+
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   static ObservedState of(Game game, GameState now) {

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -247,10 +248,7 @@ public final class PlayApp {
             .toList();
     GameState now = moments.getLast();
     CheckedRun run = game.explained(now.run(), false);
-    List<Operation> asked =
-        run.record().history().stream()
-            .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
-            .toList();
+    List<Operation> asked = run.record().history().stream().filter(one -> !one.isFinal()).toList();
 
     Map<String, Object> view = cluster(request, steps, step, game, now, asked);
     view.put("choices", choices);
@@ -321,14 +319,21 @@ public final class PlayApp {
             .toList());
     view.put("asks", requests.next());
     view.put("logKey", requests.logKey());
-    view.put(
-        "finalReads",
-        record.history().stream()
-            .filter(one -> one.isFinal() && one.isOk() && one.function().equals("read"))
-            .map(Operation::output)
-            .toList());
+    view.put("finalReads", finalReads(record, requests.next().getLast().function()));
     view.put("limitsOfKills", game.limitsOfKills());
     return view;
+  }
+
+  /**
+   * Returns what each node returns at the end of the run. Only a node's first final read counts,
+   * because a later poll continues at a later offset.
+   */
+  private static Map<String, JsonNode> finalReads(RunRecord record, String function) {
+    Map<String, JsonNode> reads = new TreeMap<>();
+    record.history().stream()
+        .filter(one -> one.isFinal() && one.isOk() && one.function().equals(function))
+        .forEach(one -> reads.putIfAbsent(one.node(), one.output()));
+    return reads;
   }
 
   /** Returns a line of text for each key that a service holds, by service. */

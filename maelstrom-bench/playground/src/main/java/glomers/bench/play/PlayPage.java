@@ -60,7 +60,7 @@ public final class PlayPage {
                     "placement.js",
                     "raft.js",
                     "scene.js",
-                    "next-move.js",
+                    "outlook.js",
                     "run.js",
                     "history.js",
                     "replay.js",

@@ -214,7 +214,7 @@ class Board {
     const raft = RaftDrawing.stateOf(view, name);
     const { isDone, number, text, title, cells = [] } = raft ? { title: raft.role } : this.run.kind.holds(view, name);
     const isLacking = view.verdict.story.some(({ fate, whom }) => fate.startsWith("still lacks") && whom === name);
-    const has = !isDown && (cells.some((one) => one.isFirm) || (isDone && number !== undefined));
+    const has = !isDown && (cells.some((one) => one.isFirm) || isDone);
     const look = ["node", isDown && "down", view.cut.includes(name) && "cut", isLacking && "lacks", has && "has", ["leader", "candidate", "follower"].find((role) => role === title && !isDown)].filter(Boolean).join(" ");
     const asked = view.asked.findLast((one) => one.node === name);
     const cell = ({ value, under, isFirm }) =>
@@ -323,10 +323,9 @@ class Cluster {
       const position = element("span", {}, `Event ${count} of ${captions.length - 1}`, element("span", { class: "unseen" }, `: ${captions[count - 1]}`));
       kind === "replayed" ? this.say("good", "The recorded run passes with this program.") : this.say("open", count === 0 ? "Select Next to step through the recorded run." : position);
     } else {
-      const lacking = view.nodes.filter((name) => !run.kind.holds(view, name).isDone);
-      const odd = run.kind.odd?.(view);
+      const outlook = new Outlook(run);
       // Who leads is neither good nor bad.
-      this.say(kind === "open" || (view.program === "lin-kv" && RaftDrawing.describe(view)) ? "open" : odd ? "limit" : "good", kind === "open" ? run.kind.open(view) : (odd ?? run.kind.well(view, lacking)));
+      this.say(kind === "open" || outlook.isEndless ? "open" : run.kind.odd?.(view) ? "limit" : "good", kind === "open" ? run.kind.open(view) : outlook.status);
     }
     const other = view.steps[view.steps.indexOf(view.step) + 1];
     const isOver = isBroken && other !== undefined && run.future.length === 0;

@@ -4,7 +4,9 @@
    - open, well: how things stand before anybody asked, and while all can still be well
    - odd: what the program allows, and a reader should see all the same
    - asked, reason: a client's question, and why a run is broken
-   - holds: what is seen at a node. `cells` are what it has, `isFirm` if clients can read it; `isDone` if nothing is missing */
+   - cells, label: the values in the output of a read, and the name of such a value
+   - coming, everywhere: the sentences for values that some nodes will return, and that every node returns
+   - holds: what is drawn at a node. A cell `isFirm` if clients can read it; a sum `isDone` if all nodes end with it */
 
 const listed = (names) => names.join(", ").replace(/, ([^,]*)$/, " and $1");
 const bodyOf = (sent) => JSON.parse(sent.message.json).body;
@@ -14,7 +16,6 @@ const isAnswered = (view, one) => one.outcome === "ok" && isComplete(view, one);
 const answeredOf = (view, verb) => view.asked.filter((one) => one.function === verb && isAnswered(view, one));
 /** What a client would read at a node now; nothing if it would get no answer. */
 const readAt = (view, name) => (view.down.includes(name) ? undefined : view.sight.reads[name]?.output);
-const verb = (count) => (count > 1 ? "have" : "has");
 
 /** Since when a node has its memory. */
 const bornAt = (view, name) =>
@@ -27,8 +28,12 @@ const ANY = {
   open: () => "Select a node to send it a request.",
   holds: (view, name) => {
     const { [name]: reads } = view.sight.reads;
-    return { text: reads && !view.down.includes(name) ? Format.value(Words.answered(reads), 200) : "", isDone: true };
+    return { text: reads && !view.down.includes(name) ? Format.value(Words.answered(reads), 200) : "" };
   },
+  cells: () => [],
+  label: ({ value }) => Format.value(value, 12),
+  coming: (names, values) => `${names} will receive ${values}`,
+  everywhere: (values) => `Every node has ${values}.`,
   well: () => "No guarantee is violated so far.",
 };
 
@@ -36,38 +41,20 @@ const ANY = {
 const VALUES = {
   ...ANY,
   open: () => "A client has a value for the cluster.",
-  given: (view) => view.asked.filter((one) => ["broadcast", "add"].includes(one.function)).map(({ input }) => input),
-  holds(view, name) {
-    const values = readAt(view, name) ?? [];
-    const has = (one) => values.some((other) => JSON.stringify(one) === JSON.stringify(other));
-    return { cells: values.map((value) => ({ value, isFirm: true })), isDone: VALUES.given(view).every(has) };
-  },
-  well(view, lacking) {
-    const given = listed(VALUES.given(view).map((one) => Format.value(one, 12)));
-    const arrives = (value) => view.finalReads.every((read) => read.some((one) => JSON.stringify(one) === JSON.stringify(value)));
-    if (given === "" || !VALUES.given(view).every(arrives)) {
-      return ANY.well();
-    }
-    return lacking.length === 0 ? `Every node has ${given}.` : `${listed(lacking)} will receive ${given} if nothing else goes wrong.`;
-  },
+  cells: (view, output = []) => output.map((value) => ({ value, isFirm: true })),
+  holds: (view, name) => ({ cells: VALUES.cells(view, readAt(view, name)) }),
 };
 
 /** A sum that every node must come to. */
 const SUM = {
   ...ANY,
   open: () => "The counter is 0 at every node.",
-  /** The sum that the nodes return at the end of the simulated run, if they agree. */
-  of: (view) => (new Set(view.finalReads).size === 1 ? view.finalReads[0] : undefined),
+  cells: (view, output) => (output === undefined ? [] : [{ value: output }]),
+  coming: (names, sum) => `${names} will converge to ${sum}`,
+  everywhere: (sum) => `Every node returns ${sum}.`,
   holds(view, name) {
     const sum = readAt(view, name);
-    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum !== undefined && sum === SUM.of(view) };
-  },
-  well(view, lacking) {
-    const sum = SUM.of(view);
-    if (sum === undefined) {
-      return ANY.well();
-    }
-    return lacking.length === 0 ? `Every node returns ${sum}.` : `${listed(lacking)} will converge to ${sum} if nothing else goes wrong.`;
+    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum !== undefined && view.nodes.every((other) => view.finalReads[other] === sum) };
   },
 };
 
@@ -79,9 +66,12 @@ const LOG = {
   leader: (view) => view.nodes.find((name) => view.sight.fields[name]?.leader === name && !view.down.includes(name) && !view.cut.includes(name)),
   /** Returns the timestamps and commands of an update. */
   stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? [],
+  cells: (view, output) => [output?.msgs?.[view.logKey]].flat().filter(Array.isArray).map(([under, value]) => ({ under, value })),
+  coming: (names, messages) => `Clients will read ${messages} at ${names}`,
+  everywhere: (messages) => `Clients read ${messages} at every node.`,
   /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
   holds(view, name) {
-    const shown = new Map(readAt(view, name)?.msgs?.[view.logKey] ?? []);
+    const shown = new Map(LOG.cells(view, readAt(view, name)).map(({ under, value }) => [under, value]));
     const stored = new Map();
     if (!view.down.includes(name)) {
       view.sight.logs[name]?.filter(({ key }) => key === view.logKey).forEach(({ offset, message }) => stored.set(offset, message));
@@ -95,11 +85,9 @@ const LOG = {
       }
     }
     const cells = [...new Map([...stored, ...shown])].sort(([a], [b]) => a - b);
-    const sent = view.asked.filter((one) => one.function === "send" && one.input.key === view.logKey).map((one) => one.input.msg);
     const { role, leader } = view.sight.fields[name] ?? {};
     return {
       cells: cells.map(([under, value]) => ({ under, value, isFirm: shown.has(under) })),
-      isDone: sent.every((value) => [...shown.values()].includes(value)),
       title: role?.replace("_", "-") ?? (leader === name ? "leader" : ""),
     };
   },
@@ -107,25 +95,6 @@ const LOG = {
     const cells = view.nodes.flatMap((name) => LOG.holds(view, name).cells);
     const twice = [...Map.groupBy(cells, ({ value }) => value).values()].find((equal) => equal.some(({ under }) => under !== equal[0].under))?.[0];
     return twice && `${twice.value} is in the log twice.`;
-  },
-  well(view, lacking) {
-    const send = view.asked.findLast((one) => one.function === "send");
-    const message = send?.input.msg;
-    const election = RaftDrawing.hasConnectedLeader(view) ? undefined : RaftDrawing.describe(view);
-    if (election || message === undefined) {
-      return election ?? "The log is empty.";
-    }
-    const having = view.nodes.filter((name) => LOG.holds(view, name).cells.some(({ value }) => value === message));
-    const showing = view.nodes.filter((name) => LOG.holds(view, name).cells.some(({ value, isFirm }) => isFirm && value === message));
-    if (showing.length > 0) {
-      return showing.length === view.nodes.length ? `Clients read ${message} at every node.` : `Clients read ${message} at ${listed(showing)}.`;
-    }
-    if (having.length === 0) {
-      const ends = { ok: ANY.well(), fail: `The request to send ${message} has failed.`, info: `The client that sent ${message} got no offset, so the outcome is unknown.` };
-      return isComplete(view, send) ? ends[send.outcome] : `The client that sent ${message} is waiting for its offset.`;
-    }
-    const areAllRead = view.nodes.every((name) => view.down.includes(name) || readAt(view, name));
-    return `${listed(having)} ${verb(having.length)} ${message}${areAllRead ? ", and no client can read it yet" : ""}.`;
   },
 };
 
@@ -137,14 +106,12 @@ const REGISTERS = {
   asked: (one) => REGISTERS.named(Words.asked(one)),
   reason: (text) => REGISTERS.named(text),
   at: (view, name) => new Map((readAt(view, name) ?? []).filter(([, , value]) => value !== null).map(([, key, value]) => [key, value])),
-  holds(view, name) {
-    const registers = REGISTERS.at(view, name);
-    const newest = new Map(answeredOf(view, "txn").flatMap(({ input }) => input.filter(([what]) => what === "w").map(([, key, value]) => [key, value])));
-    return {
-      cells: [...registers].map(([key, value]) => ({ under: ["", "x", "y"][key] || key, value, isFirm: true })),
-      isDone: [...newest].every(([key, value]) => registers.get(key) === value),
-    };
-  },
+  cells: (view, output = []) =>
+    output
+      .filter(([, key, value]) => value !== null && view.asks.at(-1).input.some(([, shown]) => shown === key))
+      .map(([, key, value]) => ({ under: ["", "x", "y"][key] || key, value, isFirm: true })),
+  label: ({ under, value }) => `${under}=${Format.value(value, 12)}`,
+  holds: (view, name) => ({ cells: REGISTERS.cells(view, readAt(view, name)) }),
   odd(view) {
     const at = new Map(view.nodes.map((name) => [name, REGISTERS.at(view, name)]));
     const seer = (sees) => view.nodes.find((name) => sees(at.get(name)));
@@ -164,8 +131,6 @@ const REGISTERS = {
     }
     return undefined;
   },
-  well: (view, lacking) =>
-    lacking.length === 0 ? "Every node has the same registers." : `${listed(lacking)} will receive the newest values if nothing else goes wrong.`,
 };
 
 /** Identifiers, each for one request alone. */
@@ -174,7 +139,6 @@ const IDS = {
   open: () => "A client needs a unique ID.",
   holds: (view, name) => ({
     cells: answeredOf(view, "generate").filter(({ node }) => node === name).map(({ output }) => ({ value: Format.value(output).replace(/.+(?=.{4})/, (more) => (more.length > 4 ? "…" : more)), isFirm: true })),
-    isDone: true,
   }),
   well: (view) => ["No ID has been issued.", "One ID has been issued."][answeredOf(view, "generate").length] ?? "All IDs are distinct.",
 };
@@ -187,6 +151,6 @@ const KINDS = {
   kafka: LOG,
   "txn-rw-register": REGISTERS,
   "unique-ids": IDS,
-  "lin-kv": { ...ANY, open: (view) => RaftDrawing.describe(view) ?? ANY.open(), well: (view) => RaftDrawing.describe(view) ?? ANY.well() },
+  "lin-kv": { ...ANY, open: (view) => RaftDrawing.describe(view) ?? ANY.open() },
   echo: { ...ANY, open: () => "A client has a value to echo.", well: () => "Every reply matches its request." },
 };

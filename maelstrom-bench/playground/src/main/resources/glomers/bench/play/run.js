@@ -46,7 +46,7 @@ class Run {
    * @returns {Choice | undefined}
    */
   get upcoming() {
-    return this.future[0] ?? (this.view.replay ? undefined : nextMove(this));
+    return this.future[0] ?? (this.view.replay ? undefined : new Outlook(this).nextMove);
   }
 
   /**
