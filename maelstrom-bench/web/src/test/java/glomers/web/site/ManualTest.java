@@ -54,6 +54,15 @@ final class ManualTest {
   }
 
   @Test
+  void no_page_shows_the_source_of_a_diagram() throws IOException {
+    try (Stream<Path> files = Files.walk(SiteBrowser.SITE)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".html")).toList()) {
+        assertThat(Files.readString(page).contains("language-mermaid")).as("%s", page).isFalse();
+      }
+    }
+  }
+
+  @Test
   void the_search_finds_sections_of_the_manual_and_the_lessons_without_a_server() throws Exception {
     Page page = open("maelstrom-bench/index.html");
     site.browser.key("/");
