@@ -30,6 +30,8 @@ class Workspace {
 
   /** @type {Map<string, string>} The values that the browser refused to store. */
   #unsaved = new Map();
+  /** @type {Map<string, string>} The values that this tab last read or wrote. They outlast a clearing of the browser's data. */
+  #latest = new Map();
   /** @type {Map<string, { text: string, isTypedHere: boolean }>} Each program as this tab last saw it. */
   #seen = new Map();
   /** @type {Map<string, number>} How many workers are running each program. */
@@ -257,15 +259,17 @@ class Workspace {
   /** @param {string} name */
   #read(name) {
     try {
-      return this.#unsaved.get(name) ?? localStorage.getItem(Workspace.#PREFIX + name) ?? "";
+      this.#latest.set(name, this.#unsaved.get(name) ?? localStorage.getItem(Workspace.#PREFIX + name) ?? this.#latest.get(name) ?? "");
     } catch {
-      return "";
+      // The browser blocks the storage.
     }
+    return this.#latest.get(name) ?? "";
   }
 
   /** @type {(name: string, text: string) => void} */
   #write(name, text) {
     this.#unsaved.set(name, text);
+    this.#latest.set(name, text);
     // Earlier failures are retried, because the storage may have room again.
     this.#unsaved.forEach((value, key) => this.#store(key, value) && this.#unsaved.delete(key));
     this.onStatus();

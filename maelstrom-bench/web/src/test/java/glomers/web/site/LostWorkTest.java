@@ -236,6 +236,20 @@ final class LostWorkTest {
   }
 
   @Test
+  void work_outlasts_a_clearing_of_the_storage_while_the_page_is_open() {
+    type("// older");
+    String older = site.run("workspace.export()");
+    type("// mine");
+    site.run("workspace.markPassed(['1']), localStorage.clear()");
+    assertThat(site.run("workspace.export()")).contains("// mine");
+    assertThat(site.run("JSON.parse(workspace.export()).passed.join()")).isEqualTo("1");
+
+    site.run(CHOOSE_FILE, "import", "work.json", older, "1");
+    assertThat(program()).isEqualTo("// older");
+    assertThat(restoreLatestVersion()).isEqualTo("// mine");
+  }
+
+  @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
     site.run(
