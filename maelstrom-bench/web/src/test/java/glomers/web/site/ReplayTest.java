@@ -118,6 +118,12 @@ final class ReplayTest {
   }
 
   @Test
+  void an_offset_that_is_one_too_high_gets_a_hint_about_append() throws Exception {
+    assertThat(check("5a inconsistent-offsets the offset is one too high"))
+        .contains("Hint. append must return");
+  }
+
+  @Test
   void our_solution_plays_the_key_of_the_recorded_run() throws Exception {
     check("5b race a failed cas is ignored");
     tutorial.page().dispatchEvent("#same-run", "pointerdown");

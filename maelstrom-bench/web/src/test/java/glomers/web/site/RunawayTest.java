@@ -84,6 +84,12 @@ final class RunawayTest {
   }
 
   @Test
+  void a_loop_whose_catch_hides_a_typo_gets_advice_about_the_catch() throws Exception {
+    tutorial.playReplaced("3c", "return await rpc(peer, body)", "return await rcp(peer, body)");
+    assertThat(tutorial.check()).contains("ran for a second", "catch", "may be hiding an error");
+  }
+
+  @Test
   void a_program_that_hangs_outside_its_loops_is_stopped() throws Exception {
     tutorial.open("1");
     String hang = "/^(a+)+$/.test('a'.repeat(99) + 'b'); const { echo }";
