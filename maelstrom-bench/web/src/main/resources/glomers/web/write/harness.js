@@ -15,7 +15,7 @@ class Harness {
   static #TRACED_MESSAGES = 500;
   static #MAX_LAP = 4;
   static #MAX_BODY_CHARS = 90;
-  /** The limits of the transcript, which match those of `Transcript.java`. */
+  /** The limits of the transcript, which match those of `LastLines.java`. */
   static #MAX_LINES = 200;
   static #MAX_LINE_CHARS = 2_000;
   static #STEP_NANOS = 10_000;
