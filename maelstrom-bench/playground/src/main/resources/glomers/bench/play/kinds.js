@@ -12,8 +12,7 @@ const listed = (names) => names.join(", ").replace(/, ([^,]*)$/, " and $1");
 const bodyOf = (sent) => JSON.parse(sent.message.json).body;
 const nowOf = (view) => view.done.at(-1).nanos;
 const isComplete = (view, one) => one.completedNanos <= nowOf(view);
-const isAnswered = (view, one) => one.outcome === "ok" && isComplete(view, one);
-const answeredOf = (view, verb) => view.asked.filter((one) => one.function === verb && isAnswered(view, one));
+const answeredOf = (view, verb) => view.asked.filter((one) => one.function === verb && one.outcome === "ok" && isComplete(view, one));
 /** What a client would read at a node now; nothing if it would get no answer. */
 const readAt = (view, name) => (view.down.includes(name) ? undefined : view.sight.reads[name]?.output);
 
@@ -61,30 +60,27 @@ const SUM = {
 /** A log that all nodes show alike. */
 const LOG = {
   ...ANY,
-  open: (view) => RaftDrawing.describe(view) ?? (LOG.leader(view) ? `${LOG.leader(view)} is the leader.` : "A client has a message for the log."),
+  open: (view) => (LOG.leader(view) ? `${LOG.leader(view)} is the leader.` : "A client has a message for the log."),
   /** The one that leads, among those that others can reach. */
   leader: (view) => view.nodes.find((name) => view.sight.fields[name]?.leader === name && !view.down.includes(name) && !view.cut.includes(name)),
-  /** Returns the timestamps and commands of an update. */
-  stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? [],
   cells: (view, output) => [output?.msgs?.[view.logKey]].flat().filter(Array.isArray).map(([under, value]) => ({ under, value })),
   coming: (names, messages) => `Clients will read ${messages} at ${names}`,
   everywhere: (messages) => `Clients read ${messages} at every node.`,
-  /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
+  /** Returns the entries that a node has stored. A node that does not expose its log is judged by its messages since its last crash. */
+  stored(view, name) {
+    const isRecent = (nanos) => nanos > bornAt(view, name) && nanos <= nowOf(view);
+    const acknowledged = answeredOf(view, "send").filter(({ node, completedNanos }) => node === name && isRecent(completedNanos));
+    const received = view.sent.filter(({ message }) => message.dest === name && message.fate === "DELIVERED" && isRecent(message.endNanos));
+    const updates = received.map(bodyOf).filter(({ type }) => type === "update").flatMap(({ messages }) => messages ?? []);
+    return view.sight.logs[name] ?? [
+      ...acknowledged.map(({ input, output }) => ({ offset: output.offset, key: input.key, message: input.msg })),
+      ...updates.map(({ time, key, message }) => ({ offset: time, key, message })),
+    ];
+  },
   holds(view, name) {
     const shown = new Map(LOG.cells(view, readAt(view, name)).map(({ under, value }) => [under, value]));
-    const stored = new Map();
-    if (!view.down.includes(name)) {
-      view.sight.logs[name]?.filter(({ key }) => key === view.logKey).forEach(({ offset, message }) => stored.set(offset, message));
-      const born = bornAt(view, name);
-      for (const one of view.sight.logs[name] ? [] : answeredOf(view, "send").filter(({ node, input }) => node === name && input.key === view.logKey)) {
-        one.completedNanos > born && stored.set(one.output.offset, one.input.msg);
-      }
-      for (const { message } of view.sight.logs[name] ? [] : view.sent.filter((sent) => sent.message.dest === name && bodyOf(sent).type === "update")) {
-        const hasCome = message.fate === "DELIVERED" && message.endNanos <= nowOf(view) && message.endNanos > born;
-        hasCome && LOG.stamped(JSON.parse(message.json).body).forEach(([time, command]) => command[0] === "send" && command[1] === view.logKey && stored.set(time, command[2]));
-      }
-    }
-    const cells = [...new Map([...stored, ...shown])].sort(([a], [b]) => a - b);
+    const stored = view.down.includes(name) ? [] : LOG.stored(view, name).filter(({ key }) => key === view.logKey);
+    const cells = [...new Map([...stored.map(({ offset, message }) => [offset, message]), ...shown])].sort(([a], [b]) => a - b);
     const { role, leader } = view.sight.fields[name] ?? {};
     return {
       cells: cells.map(([under, value]) => ({ under, value, isFirm: shown.has(under) })),
@@ -105,28 +101,28 @@ const REGISTERS = {
   open: () => "All registers are empty. A client has a transaction.",
   asked: (one) => REGISTERS.named(Words.asked(one)),
   reason: (text) => REGISTERS.named(text),
-  at: (view, name) => new Map((readAt(view, name) ?? []).filter(([, , value]) => value !== null).map(([, key, value]) => [key, value])),
+  nameOf: (key) => ["", "x", "y"][key] || key,
   cells: (view, output = []) =>
     output
       .filter(([, key, value]) => value !== null && view.asks.at(-1).input.some(([, shown]) => shown === key))
-      .map(([, key, value]) => ({ under: ["", "x", "y"][key] || key, value, isFirm: true })),
+      .map(([, key, value]) => ({ under: REGISTERS.nameOf(key), value, isFirm: true })),
   label: ({ under, value }) => `${under}=${Format.value(value, 12)}`,
   holds: (view, name) => ({ cells: REGISTERS.cells(view, readAt(view, name)) }),
   odd(view) {
-    const at = new Map(view.nodes.map((name) => [name, REGISTERS.at(view, name)]));
-    const seer = (sees) => view.nodes.find((name) => sees(at.get(name)));
+    const { nameOf } = REGISTERS;
+    const valueAt = (name, key) => readAt(view, name)?.find(([, other]) => other === key)?.[2] ?? null;
     for (const { input, output } of answeredOf(view, "txn")) {
       // It wrote twice: to see the first value is to see half of it.
       const half = input.find(([what, key], i) => what === "w" && input.slice(i + 1).some((later) => later[0] === "w" && later[1] === key));
-      const early = half && seer((registers) => registers.get(half[1]) === half[2]);
+      const early = half && view.nodes.find((name) => valueAt(name, half[1]) === half[2]);
       if (early) {
-        return REGISTERS.named(`${early} shows key ${half[1]}=${half[2]}, which is half of a transaction.`).replace("key ", "");
+        return `${early} shows ${nameOf(half[1])}=${half[2]}, which is half of a transaction.`;
       }
       // It saw a value in one register, and wrote the other: to see only the second is an effect without its cause.
       const [cause, effect] = [output.find(([what, , value]) => what === "r" && value !== null)?.[1], input.find(([what]) => what === "w")?.[1]];
-      const late = cause && effect && seer((registers) => registers.has(effect) && !registers.has(cause));
+      const late = cause && effect && view.nodes.find((name) => valueAt(name, effect) !== null && valueAt(name, cause) === null);
       if (late) {
-        return REGISTERS.named(`${late} shows an effect without its cause: it has key ${effect}, and not key ${cause}, which led to it.`).replaceAll("key ", "");
+        return `${late} shows an effect without its cause: it has ${nameOf(effect)}, and not ${nameOf(cause)}, which led to it.`;
       }
     }
     return undefined;

@@ -34,10 +34,6 @@ class Run {
     return KINDS[this.view.program] ?? ANY;
   }
 
-  get flying() {
-    return this.view.sent.filter((sent) => Run.isFlying(sent, this.view));
-  }
-
   /** @type {(sent: Sent, view: View) => boolean} */
   static isFlying = ({ message }, view) => message.fate === "PENDING" || message.endNanos > nowOf(view);
 
@@ -152,7 +148,7 @@ class Run {
   choose(act, node = "", more = {}) {
     return this.#withView((view) => {
       const choice = { act, node, message: null, ask: null, ...(typeof more === "function" ? more(view) : more) };
-      const isInFlight = this.flying.some(({ name }) => JSON.stringify(name) === JSON.stringify(choice.message));
+      const isInFlight = view.sent.some((sent) => Run.isFlying(sent, view) && JSON.stringify(sent.name) === JSON.stringify(choice.message));
       const isPossible = act === "ALL" ? view.flyingCount > 0 : choice.message === null || isInFlight;
       return isPossible && this.#make(choice);
     });
