@@ -92,6 +92,7 @@ interface View {
   sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
   verdict: { kind: string; reason: string; cause: string; kinds: string[] };
   replay?: { recording: string; captions: string[]; diagram: TraceDiagram; moves: Choice[] };
+  isUnavailable?: boolean;
   kept: Record<string, string | undefined>;
 }
 

@@ -318,6 +318,9 @@ async function openLink(address) {
   }
   const { question, future } = link;
   const { step } = question;
+  if (run.isUnavailable) {
+    return ""; // the status line has the reason, and the address stays so that a reload tries again
+  }
   if (!isOpen) {
     const reason = cluster.verdict.textContent;
     await openDefault();

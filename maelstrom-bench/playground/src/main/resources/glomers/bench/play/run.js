@@ -8,6 +8,8 @@ class Run {
   view = /** @type {View} */ (/** @type {unknown} */ (undefined));
   /** @type {Scene | undefined} The part of the view that is drawn. */
   scene;
+  /** Whether the simulator failed to reply to the latest request, which may therefore succeed later. */
+  isUnavailable = false;
   /** @type {Choice[]} The moves that were undone, or that remain of a prepared run. */
   future = [];
   /** @type {(view: View) => Promise<Choice[]>} Returns the moves to offer for a view that has no moves yet. */
@@ -69,6 +71,7 @@ class Run {
     if (queue.isCancelled) {
       return false;
     }
+    this.isUnavailable = Boolean(view.isUnavailable);
     if (!view.problem) {
       this.view = view;
       this.scene = new Scene(view);

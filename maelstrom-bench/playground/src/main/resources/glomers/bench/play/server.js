@@ -8,4 +8,4 @@ const HAS_COMMAND = true;
 const answer = (question) =>
   fetch("", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(question) })
     .then((response) => response.json())
-    .catch(() => ({ problem: "The server did not reply. Check that the play command is still running." }));
+    .catch(() => ({ problem: "The server did not reply. Check that the play command is still running.", isUnavailable: true }));

@@ -20,38 +20,34 @@ const load = (name) =>
     document.head.append(element("script", { src: ROOT + name, onload: resolve, onerror }));
   }));
 
-async function answer(question) {
+function answer(question) {
   const known = KNOWN[Address.of(question)];
   const worker = workers[question.wish === "search" ? "search" : "play"];
-  const asked = worker.last.then(() => (known && question.wish === "" ? known : ask(worker, question)));
-  worker.last = asked;
-  return asked;
+  worker.last = worker.last.then(() => (known && question.wish === "" ? known : ask(worker, question)));
+  return worker.last;
 }
 
 async function ask(worker, question) {
   try {
     await load("java.js");
   } catch ({ message }) {
-    return { problem: message };
+    return { problem: message, isUnavailable: true };
   }
   worker.thread ??= new Worker(URL.createObjectURL(new Blob([`(${java})()`], { type: "text/javascript" })));
   return new Promise((resolve) => {
-    // Nothing else stops a node that never returns.
-    const timer = setTimeout(() => {
+    const stop = (problem) => {
+      clearTimeout(timer);
       worker.thread.terminate();
       worker.thread = undefined;
-      resolve({ problem: `A node did not respond for ${MAX_WAIT_MILLIS / 1000} s and was stopped. Go back or start over.` });
-    }, MAX_WAIT_MILLIS);
+      resolve({ problem, isUnavailable: true });
+    };
+    // Nothing else stops a node that never returns.
+    const timer = setTimeout(stop, MAX_WAIT_MILLIS, `The simulator did not respond for ${MAX_WAIT_MILLIS / 1000} s and was stopped. Reload the page, or start over.`);
     worker.thread.onmessage = ({ data: [, text] }) => {
       clearTimeout(timer);
       resolve(JSON.parse(text));
     };
-    worker.thread.onerror = ({ message }) => {
-      clearTimeout(timer);
-      worker.thread.terminate();
-      worker.thread = undefined;
-      resolve({ problem: `The simulator crashed: ${message ?? "it could not start"}. Reload the page.` });
-    };
+    worker.thread.onerror = ({ message }) => stop(`The simulator crashed: ${message ?? "it could not start"}. Reload the page.`);
     worker.thread.postMessage([0, JSON.stringify(question)]);
   });
 }
