@@ -6,6 +6,7 @@
 const BROKEN = ["calm", "broken", "limited", "unpromised", "crashed"];
 /** A request without a definite reply may have taken effect, so it has not failed. */
 const OUTCOMES = { ok: "✓", fail: "failed", info: "unknown" };
+const DEFAULT_NODE_NAMES = ["n0", "n1", "n2"];
 const isCalm = matchMedia("(prefers-reduced-motion: reduce)");
 
 const keyOf = (one) => one.dataset.key ?? one.textContent;
@@ -26,14 +27,15 @@ function redraw(box, children, fallbacks = ["button:enabled"]) {
 
 /** A run as the end of a page's address: program/step/choice/choice. After `|` come choices that are still to be made. */
 const Address = {
-  of({ program, step, nodeCount, hasDisk, choices, replay }, future = []) {
-    if (replay) {
-      // A recorded run is too long for an address, so a link has moves that resemble it.
-      return Address.of({ program, step, nodeCount, hasDisk, choices: [] }, replay.moves);
-    }
-    const setting = [program + (nodeCount ? `~${nodeCount}` : ""), step + (hasDisk ? "~disk" : "")];
-    const parts = [...choices.map(Address.ofChoice), ...(future.length > 0 ? ["|"] : []), ...future.map(Address.ofChoice)];
-    return [...setting, ...parts].join("/");
+  of({ program, step, nodeCount, nodes = DEFAULT_NODE_NAMES, hasDisk, choices, replay }, future = []) {
+    // A recorded run is too long for an address, so a link has moves that resemble it.
+    const [made, upcoming] = replay ? [[], replay.moves] : [choices, future];
+    // Another playground may have another default size, and counts its nodes from n0, whichever nodes a shrunk run has kept.
+    const count = nodes.join() === DEFAULT_NODE_NAMES.join() ? nodeCount : nodes.length;
+    const rename = (text) => text.replace(/\bn\d+\b/g, (name) => (nodes.includes(name) ? `n${nodes.indexOf(name)}` : name));
+    const part = ({ act, node, message, ask }) => Address.ofChoice({ act, node: rename(node), message: message && { ...message, subject: rename(message.subject) }, ask });
+    const setting = [program + (count ? `~${count}` : ""), step + (hasDisk ? "~disk" : "")];
+    return [...setting, ...made.map(part), ...(upcoming.length > 0 ? ["|"] : []), ...upcoming.map(part)].join("/");
   },
 
   ofChoice({ act, node, message, ask }) {

@@ -44,9 +44,7 @@ function sameRunLink(step) {
   // The run goes on until the link is followed.
   const update = () => {
     const { program, nodes, choices, replay } = run.view;
-    const address = Address.of({ program, step, nodeCount: nodes.length, choices, replay }, run.future);
-    // The playground counts its nodes from n0, whichever nodes a shrunk run has kept.
-    link.setAttribute("href", `play.html#${address.replace(/\bn\d+\b/g, (name) => `n${nodes.indexOf(name)}`)}`);
+    link.setAttribute("href", `play.html#${Address.of({ program, step, nodes, choices, replay }, run.future)}`);
   };
   ["click", "pointerdown"].forEach((type) => link.addEventListener(type, () => run.view && update()));
   return link;
