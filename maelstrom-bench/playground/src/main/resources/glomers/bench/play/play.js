@@ -275,11 +275,13 @@ const NODE_KEYS = { a: "ASK", k: "KILL", c: "CUT" };
 let nodeKey = "";
 addEventListener("keydown", (event) => {
   const key = event.key.toLowerCase();
-  const isForElement = event.target.matches("summary, select, input, .menu *") || ([" ", "enter"].includes(key) && event.target.matches("button, a"));
-  if (!run.view || isForElement || event.ctrlKey || event.metaKey) {
+  const digit = /^Digit(\d)$/.exec(event.code)?.[1];
+  // The toolbar's menus keep the focus after a choice, and need only the vertical arrows.
+  const ownElements = ["arrowleft", "arrowright"].includes(key) ? ".menu *" : "summary, select, input, .menu *";
+  const isForElement = event.target.matches(ownElements) || ([" ", "enter"].includes(key) && event.target.matches("button, a"));
+  if (!run.view || isForElement || event.ctrlKey || event.metaKey || (event.altKey && digit === undefined)) {
     return;
   }
-  const digit = /^Digit(\d)$/.exec(event.code)?.[1];
   if (event.repeat && run.isBusy && /^(arrowleft|arrowright|[ t\d])$/.test(key)) {
     // A key that is held down would queue moves faster than they are made.
   } else if (digit !== undefined && nodeKey !== "") {

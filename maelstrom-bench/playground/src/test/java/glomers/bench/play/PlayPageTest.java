@@ -36,27 +36,34 @@ final class PlayPageTest {
 
   /** Returns a playground with all steps of the broadcast program. */
   static PlayApp app(Optional<Plan> plan) {
+    return app(TestOptions.defaults("broadcast", 3), plan, "");
+  }
+
+  private static PlayApp app(TestOptions options, Optional<Plan> plan, String step) {
     PlayApp.Playable broadcast =
         new PlayApp.Playable(
-            "broadcast",
-            TestOptions.defaults("broadcast", 3),
-            List.of(),
-            arguments ->
-                ProgramSource.of(
-                    Nodes.programOf(GameTest::broadcast, arguments.toArray(String[]::new))),
-            (_, _) -> Map.of());
-    return new PlayApp(List.of(broadcast), "", plan);
+            "broadcast", options, List.of(), PlayPageTest::program, (_, _) -> Map.of());
+    return new PlayApp(List.of(broadcast), step, plan);
+  }
+
+  private static ProgramSource program(List<String> arguments) {
+    return ProgramSource.of(Nodes.programOf(GameTest::broadcast, arguments.toArray(String[]::new)));
   }
 
   @BeforeEach
   void open() throws IOException, InterruptedException {
     assumeTrue(Browser.installed().isPresent(), "Chromium is not installed");
-    PlayServer app = new PlayServer(app(Optional.empty()), "bench play");
-    Path store = Files.createDirectory(directory.resolve("store"));
-    server = new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(app));
     Path profile = Files.createDirectory(directory.resolve("profile"));
     browser = new Browser(Browser.installed().orElseThrow(), profile);
     browser.emulate(1280, 900, false, false);
+    serve(app(Optional.empty()));
+  }
+
+  /** Starts a server for a playground, and opens its page. */
+  private void serve(PlayApp app) throws IOException, InterruptedException {
+    Path store = Files.createDirectories(directory.resolve("store"));
+    var playServer = new PlayServer(app, "bench play");
+    server = new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(playServer));
     browser.open(URI.create(server.address()).resolve(StoreServer.APP));
   }
 
@@ -161,12 +168,7 @@ final class PlayPageTest {
   void a_recorded_run_is_drawn_as_a_sequence_diagram_until_the_player_leaves_it()
       throws InterruptedException {
     List<String> arguments = List.of("--step", "flood");
-    Game flood =
-        new Game(
-            ProgramSource.of(
-                Nodes.programOf(GameTest::broadcast, arguments.toArray(String[]::new))),
-            TestOptions.defaults("broadcast", 3),
-            arguments);
+    Game flood = new Game(program(arguments), TestOptions.defaults("broadcast", 3), arguments);
     Choice ask = Choice.ask("n0", new Requests(flood.after(List.of()).plan()).next().getFirst());
     Choice drop =
         Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
@@ -182,6 +184,42 @@ final class PlayPageTest {
     assertThat(browser.page().isVisible(".board")).isTrue();
     assertThat(text("#upcoming")).contains("broadcast 1", "drop");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_link_of_a_recorded_run_has_its_node_count_and_counts_the_nodes_from_n0()
+      throws Exception {
+    List<String> arguments = List.of("--step", "flood");
+    TestOptions options = TestOptions.defaults("broadcast", 5).withNodes(List.of("n1", "n4"));
+    Game flood = new Game(program(arguments), options, arguments);
+    Choice ask = Choice.ask("n4", new Requests(flood.after(List.of()).plan()).next().getFirst());
+    Choice drop =
+        Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
+    server.close();
+    serve(app(options, Optional.of(flood.after(List.of(ask, drop)).plan()), "flood"));
+
+    click(".leave");
+    assertThat(browser.evaluate("location.hash").asString())
+        .isEqualTo("#broadcast~2/flood/|/ask~n1~broadcast~1/lose~n1:n0.0");
+  }
+
+  @Test
+  void the_arrow_keys_make_moves_after_a_choice_in_a_menu_but_not_with_alt()
+      throws InterruptedException {
+    browser.page().focus("#step-choice");
+    goToStep("retry");
+    browser.key("ArrowRight");
+    after("null");
+    assertThat(selectedStep()).isEqualTo("retry");
+    assertThat(text("#done .now")).contains("broadcast 1");
+
+    String altLeft =
+        "new KeyboardEvent('keydown', { key: 'ArrowLeft', altKey: true, bubbles: true, cancelable: true })";
+    assertThat(browser.evaluate("document.body.dispatchEvent(%s)".formatted(altLeft)).asBoolean())
+        .as("the browser still gets the key")
+        .isTrue();
+    after("null");
+    assertThat(text("#done .now")).contains("broadcast 1");
   }
 
   @Test
