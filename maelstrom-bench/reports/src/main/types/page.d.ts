@@ -174,6 +174,7 @@ interface WorkloadWords {
   coming(names: string, values: string): string;
   everywhere(values: string): string;
   odd?(view: View): string | undefined;
+  open(view: View): string;
   well(view: View): string;
 }
 declare const ANY: WorkloadWords;

@@ -327,7 +327,7 @@ class Cluster {
     } else {
       const outlook = new Outlook(run);
       // Who leads is neither good nor bad.
-      this.say(kind === "open" || outlook.isEndless ? "open" : run.kind.odd?.(view) ? "limit" : "good", kind === "open" ? run.kind.open(view) : outlook.status);
+      this.say(kind === "open" || outlook.isEndless ? "open" : run.kind.odd?.(view) ? "limit" : "good", outlook.status);
     }
     const other = view.steps[view.steps.indexOf(view.step) + 1];
     const isOver = isBroken && other !== undefined && run.future.length === 0;

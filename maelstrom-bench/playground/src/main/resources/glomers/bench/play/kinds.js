@@ -147,6 +147,5 @@ const KINDS = {
   kafka: LOG,
   "txn-rw-register": REGISTERS,
   "unique-ids": IDS,
-  "lin-kv": { ...ANY, open: (view) => RaftDrawing.describe(view) ?? ANY.open() },
   echo: { ...ANY, open: () => "A client has a value to echo.", well: () => "Every reply matches its request." },
 };

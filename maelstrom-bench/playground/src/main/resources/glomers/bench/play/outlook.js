@@ -61,10 +61,11 @@ class Outlook {
     return repairs[0] ?? (flyingCount + this.behind.length > 0 ? advance : undefined);
   }
 
-  /** The status of a run that has requests and violates no guarantee. */
+  /** The status of a run that violates no guarantee. */
   get status() {
-    const election = this.isEndless || !RaftDrawing.hasConnectedLeader(this.view) ? RaftDrawing.describe(this.view) : undefined;
-    return [this.kind.odd?.(this.view) ?? election ?? this.#describeNodes(), this.#describeRequest()].filter(Boolean).join(" ") || this.kind.well(this.view);
+    const { view, kind } = this;
+    const sentences = view.asked.length > 0 ? [kind.odd?.(view) ?? this.#describeNodes(), this.#describeRequest()] : [];
+    return [RaftDrawing.describe(view), ...sentences].filter(Boolean).join(" ") || (view.asked.length > 0 ? kind.well(view) : kind.open(view));
   }
 
   /** Returns what the nodes that are behind will all return, or else what every node returns now, if there is such a value. */

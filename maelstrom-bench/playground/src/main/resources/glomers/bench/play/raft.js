@@ -27,15 +27,6 @@ class RaftDrawing {
   }
 
   /**
-   * Returns whether a node that is up and not partitioned leads the latest term of all such nodes.
-   * @param {View} view
-   */
-  static hasConnectedLeader(view) {
-    const states = view.nodes.filter((name) => !view.cut.includes(name)).flatMap((name) => RaftDrawing.stateOf(view, name) ?? []);
-    return states.some(({ role, term }) => role === "leader" && states.every((other) => other.term <= term));
-  }
-
-  /**
    * Returns a sentence about who leads, or nothing if the program does not implement Raft.
    * @param {View} view
    */
