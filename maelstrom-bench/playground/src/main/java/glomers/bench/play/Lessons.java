@@ -41,6 +41,12 @@ public final class Lessons {
    */
   public static final Pattern RUN = Pattern.compile("<!-- play: ([^/]+/([^/]*)/.*?) -->");
 
+  /** Matches the run that replaces the preceding example on a cluster of another size. */
+  private static final Pattern VARIANT = Pattern.compile("<!-- with (\\d) nodes: (.*) -->");
+
+  /** Matches the size of the smallest cluster for the preceding example, and the reason. */
+  private static final Pattern MINIMUM = Pattern.compile("<!-- needs (\\d) nodes: (.*) -->");
+
   private Lessons() {}
 
   /** Returns the Markdown of a challenge's lesson. */
@@ -71,9 +77,12 @@ public final class Lessons {
     }
     ObjectNode steps = lesson.putObject("steps");
     List<String> heads = List.of();
+    ObjectNode example = Json.object();
     for (String line : lines) {
       Matcher step = STEP.matcher(line);
       Matcher run = RUN.matcher(line);
+      Matcher variant = VARIANT.matcher(line);
+      Matcher minimum = MINIMUM.matcher(line);
       if (line.isBlank()) {
         heads = List.of(); // other tables link to source files, too
       } else if (line.startsWith("| step |")) {
@@ -86,7 +95,11 @@ public final class Lessons {
             .put("breaksOn", cells.get(heads.indexOf("breaks on")))
             .put("source", step.group(2));
       } else if (run.matches() && steps.get(run.group(2)) instanceof ObjectNode known) {
-        known.put("run", run.group(1)); // the last example wins
+        example = known.putObject("example").put("run", run.group(1)); // the last example wins
+      } else if (variant.matches()) {
+        example.put("runWith" + variant.group(1), variant.group(2));
+      } else if (minimum.matches()) {
+        example.put("minNodes", Integer.parseInt(minimum.group(1))).put("reason", minimum.group(2));
       }
     }
     return lesson;

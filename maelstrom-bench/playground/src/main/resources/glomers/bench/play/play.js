@@ -32,15 +32,18 @@ const reports = new Map();
 const cluster = new Cluster(byId("cluster"), { drawn: draw });
 const { run } = cluster;
 
+/** Requests an action of `PlayApp` for a view's settings and moves, unless `more` replaces them. */
+const query = (wish, { program, step, nodeCount, hasDisk, choices }, more) => answer({ program, step, nodeCount, hasDisk, choices, chosenIn: "", wish, tried: 0, ...more });
+
 /** The lesson's run, which a step that nobody has touched yet offers. The back end adapts it to the cluster. */
-run.preparedMoves = async ({ program, step, nodeCount, hasDisk }) => {
-  const address = LESSONS[program]?.steps[step]?.run;
+run.preparedMoves = async (view) => {
+  const { example } = LESSONS[view.program]?.steps[view.step] ?? {};
+  const address = example?.[`runWith${view.nodes.length}`] ?? example?.run;
   if (!address) {
     return [];
   }
   const { question, future } = Address.read(address);
-  const adapted = await answer({ program, step, nodeCount, hasDisk, choices: [...question.choices, ...future], chosenIn: "", wish: "adapt", tried: 0 });
-  return adapted.choices ?? [];
+  return (await query("adapt", view, { choices: [...question.choices, ...future] })).choices ?? [];
 };
 
 cluster.more = () => {
@@ -84,13 +87,12 @@ async function toggleAutoplay() {
 async function search() {
   const from = run.view;
   searched = searched === from ? undefined : from;
-  const { program, step, nodeCount, hasDisk, choices } = from;
   for (let tried = 0; searched === from && run.view === from && tried < MAX_SEARCHED; ) {
     document.querySelector(".search").textContent = `Stop: ${tried} runs`;
-    const found = await answer({ program, step, nodeCount, hasDisk, choices, chosenIn: "", wish: "search", tried });
+    const found = await query("search", from, { tried });
     tried += found.runs ?? MAX_SEARCHED;
     if (searched === from && run.view === from && found.choices?.length > 0) {
-      run.go(choices, found.choices.slice(choices.length)); // to walk through it
+      run.go(from.choices, found.choices.slice(from.choices.length)); // to walk through it
       return;
     }
   }
@@ -109,8 +111,7 @@ async function report() {
   const known = new Map();
   reports.set(program, known);
   for (const step of steps) {
-    const question = { program, step, nodeCount: 0, hasDisk: false, choices: [], chosenIn: "", wish: "report", tried: 0 };
-    known.set(step, LESSONS[program]?.steps[step]?.report ?? (await answer(question)));
+    known.set(step, LESSONS[program]?.steps[step]?.report ?? (await query("report", { program, step, nodeCount: 0, hasDisk: false, choices: [] })));
     drawTable();
   }
 }
@@ -145,10 +146,11 @@ const titleOf = (program) => LESSONS[program]?.title ?? program;
 function drawSteps() {
   const { view } = run;
   const lesson = LESSONS[view.program];
-  const { idea, breaksOn, source } = lesson?.steps[view.step] ?? {};
+  const { idea, breaksOn, source, example } = lesson?.steps[view.step] ?? {};
   fill(
     "steps",
     idea ? element("p", {}, element("b", {}, `${view.step}: `), idea, breaksOn ? `. It breaks on ${breaksOn}.` : ".") : null,
+    view.nodes.length < example?.minNodes ? element("p", {}, `The prepared run needs at least ${example.minNodes} nodes, because ${example.reason}.`) : null,
     lesson?.page
       ? element("p", {}, element("a", { href: lesson.page }, "The lesson"), source ? " · " : null, source ? element("a", { href: source }, "Source code") : null)
       : null,
