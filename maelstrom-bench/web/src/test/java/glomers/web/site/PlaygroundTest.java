@@ -1,9 +1,12 @@
 package glomers.web.site;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,8 @@ final class PlaygroundTest {
 
   /**
    * Plays each solution's prepared run on a cluster, with each disk setting that the page offers,
-   * and then opens its link. Returns a line for each run.
+   * and then opens its link. Returns a line for each run, with its step, its outcome, and the
+   * panel's reason why the cluster is too small for the run.
    */
   private static final String PLAY_PREPARED_RUNS =
       """
@@ -25,7 +29,7 @@ final class PlaygroundTest {
         const lines = [];
         const state = () => JSON.stringify([location.hash, byId("done").textContent, cluster.verdict.textContent]);
         for (const program of run.view.programs) {
-          for (const step of Object.keys(LESSONS[program].steps).filter((name) => LESSONS[program].steps[name].run)) {
+          for (const step of Object.keys(LESSONS[program].steps).filter((name) => LESSONS[program].steps[name].example)) {
             for (const hasDisk of [false, true]) {
               await run.restart({ program, step, nodeCount, hasDisk });
               if (run.view.hasDisk === hasDisk) {
@@ -33,8 +37,10 @@ final class PlaygroundTest {
                 const isPlayed = count > 0 && (await run.goTo(count)) && run.view.verdict.kind !== "crashed";
                 const isTrue = !byId("done").textContent.includes("a message from");
                 const [end, played] = [location.hash, state()];
+                const isBlocked = !new Outlook(run).isCertain;
+                const outcome = byId("steps").textContent.includes("needs at least") ? "too small" : cluster.figure.dataset.look + (isBlocked ? " blocked" : "");
                 const notices = (await openLink(start.slice(1))) + (await run.goTo(count), state() === played ? "" : "differs") + (await openLink(end.slice(1)));
-                lines.push(`${end}: ${isPlayed && isTrue && notices === "" && state() === played ? "passes" : notices + played}`);
+                lines.push(`${program}/${step}: ${outcome}: ${end}: ${isPlayed && isTrue && notices === "" && state() === played ? "passes" : notices + played}`);
               }
             }
           }
@@ -42,6 +48,33 @@ final class PlaygroundTest {
         return lines.join("\\n");
       })(Number(%s))
       """;
+
+  /**
+   * The outcome of each prepared run that does not simply pass. A run is "bad" if it violates a
+   * guarantee, "limit" if the step has no such guarantee, and "blocked" if a fault stalls a
+   * request.
+   */
+  private static final Map<String, String> OUTCOMES =
+      Map.ofEntries(
+          entry("unique-ids/counting", "limit"),
+          entry("broadcast/list", "bad"),
+          entry("broadcast/flood", "bad"),
+          entry("broadcast/retry", "limit"),
+          entry("g-counter/sum", "bad"),
+          entry("g-counter/g-counter", "limit"),
+          entry("g-counter/turns", "limit"),
+          entry("kafka/list", "bad"),
+          entry("kafka/lin-kv", "limit"),
+          entry("kafka/owner", "limit"),
+          entry("kafka/clocks", "limit"),
+          entry("kafka/leader", "good blocked"),
+          entry("txn-rw-register/one-node", "bad"),
+          entry("txn-rw-register/last-writer", "bad"),
+          entry("txn-rw-register/read-uncommitted", "limit"),
+          entry("txn-rw-register/read-committed", "limit"));
+
+  private static final Set<String> STEPS_THAT_NEED_THREE_NODES =
+      Set.of("broadcast/hub", "kafka/raft", "txn-rw-register/read-committed");
 
   private static SiteBrowser site;
 
@@ -72,23 +105,40 @@ final class PlaygroundTest {
     awaitMoves();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "4", "5"})
-  void every_prepared_run_plays_to_its_end_and_its_link_opens_it(String nodeCount) {
-    assertThat(site.run(PLAY_PREPARED_RUNS, nodeCount).lines())
-        .anyMatch(line -> line.contains("/raft~disk/"))
-        .anyMatch(line -> line.contains("/flood/"))
-        .allSatisfy(line -> assertThat(line).endsWith(": passes"));
+  /** Selects Next until the run has ended, and fails if that takes more than some moves. */
+  private static void finishWithin(int maxMoves) throws InterruptedException {
+    for (int move = 0; move < maxMoves && site.browser.page().isEnabled(".next"); move++) {
+      next();
+    }
+    assertThat(site.browser.page().isEnabled(".next")).as("Next has a move").isFalse();
   }
 
   @ParameterizedTest
-  @CsvSource({"2, n1", "3, n2", "5, n3"})
-  void the_prepared_run_drops_a_message_that_is_in_flight(int nodeCount, String receiver)
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void every_prepared_run_has_its_outcome_and_its_link_opens_it(int nodeCount) {
+    assertThat(site.run(PLAY_PREPARED_RUNS, String.valueOf(nodeCount)).lines())
+        .anyMatch(line -> line.contains("/raft~disk/"))
+        .anyMatch(line -> line.contains("/flood/"))
+        .allSatisfy(line -> {
+          String step = line.split(": ")[0];
+          String outcome = OUTCOMES.getOrDefault(step, "good");
+          boolean mayBeTooSmall = nodeCount < (STEPS_THAT_NEED_THREE_NODES.contains(step) ? 3 : 2);
+          assertThat(line.split(": ")[1])
+              .as(line)
+              .isIn(outcome, mayBeTooSmall ? "too small" : outcome);
+          assertThat(line).endsWith(": passes");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, n0 → n1", "3, n0 → n2", "5, n2 → n1"})
+  void the_prepared_run_drops_a_message_that_is_in_flight(int nodeCount, String link)
       throws InterruptedException {
     play("broadcast~" + nodeCount + "/flood");
     next();
     next();
-    assertThat(site.text("#past .amiss")).contains("n0 → " + receiver, "lost");
+    assertThat(site.text("#past .amiss")).contains(link, "lost");
+    assertThat(site.text(".verdict")).contains("1 is lost");
   }
 
   @ParameterizedTest
@@ -109,20 +159,19 @@ final class PlaygroundTest {
     play("kafka/raft/all/all/all/all/kill~n0");
     assertThat(site.text(".verdict")).startsWith("There is no leader");
     assertThat(site.text(".node.leader")).isEmpty();
-    for (int move = 0; move < 5; move++) {
+    for (int move = 0; move < 20 && site.text(".node.leader").isEmpty(); move++) {
       next();
       String candidate = site.text(".node.candidate .name");
       assertThat(site.text(".verdict").contains(candidate + " is a candidate"))
           .isEqualTo(!candidate.isEmpty());
     }
-    assertThat(site.text(".verdict")).matches("n[12] leads term \\d.");
+    assertThat(site.text(".node.leader .name")).matches("n[12]");
 
-    for (int move = 0; move < 40 && site.run("run.upcoming !== undefined").equals("true"); move++) {
-      next();
-    }
+    finishWithin(40);
     assertThat(site.text("#done"))
         .containsSubsequence("crash n0", "send n1 a request", "restart n0");
-    assertThat(site.text(".verdict")).isEqualTo("Clients read 1 at every node.");
+    assertThat(site.text(".verdict"))
+        .matches("n[12] leads term \\d. Clients read 1 at every node.");
   }
 
   @Test
@@ -145,11 +194,66 @@ final class PlaygroundTest {
   @Test
   void a_request_that_timed_out_has_an_unknown_outcome() throws InterruptedException {
     play("kafka/owner/kill~n0/kill~n1/kill~n2/ask~n1~send~{\"key\":\"k\",\"msg\":6}");
-    assertThat(site.text(".verdict")).contains("is waiting");
+    assertThat(site.text(".verdict")).contains("“send 6” to n1 gets no definite reply");
     site.browser.repeatUntil(
         () -> !site.text(".node .client").endsWith("…"), () -> site.run("run.choose('WAIT')"));
     assertThat(site.text(".node .client")).isEqualTo("send 6 unknown");
     assertThat(site.text(".verdict")).contains("the outcome is unknown");
+  }
+
+  @Test
+  void a_run_with_concurrent_writes_ends_when_the_nodes_agree() {
+    play("txn-rw-register/last-writer/ask~n1~txn~[[\"w\",1,1]]/ask~n0~txn~[[\"w\",1,2]]/all");
+    assertThat(site.text(".verdict")).isEqualTo("Every node has x=1.");
+    assertThat(site.browser.page().isEnabled(".next")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "broadcast/retry/kill~n1/ask~n1~broadcast~1",
+        "kafka/raft/all/all/all/all/kill~n1/ask~n1~send~{\"key\":\"k\",\"msg\":1}"
+      })
+  void next_does_not_wait_for_a_request_that_a_crashed_node_has_lost(String link)
+      throws InterruptedException {
+    play(link);
+    finishWithin(5);
+    assertThat(site.text("#done")).contains("restart n1");
+    assertThat(site.text(".verdict")).contains("1” to n1 gets no definite reply");
+  }
+
+  @Test
+  void a_poll_at_a_partitioned_follower_stays_open_until_next_reconnects_it()
+      throws InterruptedException {
+    play(
+        "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}"
+            + "/wait/all/all/wait/all/all/cut~n1/ask~n1~poll~null");
+    assertThat(site.text(".verdict"))
+        .isEqualTo("n0 leads term 2. The request “poll” to n1 is still open.");
+    finishWithin(20);
+    assertThat(site.text(".verdict")).endsWith("Clients read 5 at every node.");
+  }
+
+  @Test
+  void a_link_keeps_its_address_if_the_simulator_does_not_start_in_time()
+      throws InterruptedException {
+    String link = "#broadcast/retry/ask~n0~broadcast~7";
+    // The worker never replies, and the page's timeout expires at once.
+    site.run(
+        """
+        workers.play.thread = { postMessage() {}, terminate() {} };
+        const { setTimeout: original } = window;
+        window.setTimeout = (action, millis, ...rest) => original(action, 0, ...rest);
+        history.replaceState(null, "", %s);
+        open()
+        """,
+        link);
+    assertThat(site.text(".verdict")).contains("did not respond", "Reload the page");
+    assertThat(site.text("#notice")).isEmpty();
+    assertThat(site.run("location.hash")).isEqualTo(link);
+
+    site.browser.page().reload();
+    site.await("#done", "broadcast 7");
   }
 
   /** Links as earlier pages have written them, and one with a slash that a chat program added. */
