@@ -1,14 +1,13 @@
 "use strict";
 
 /* global KINDS, Outlook, Address, Run, BROKEN, isComplete, readAt */
-/* exported playRandomRun */
 
 /**
  * Makes random moves, and then those of Next. Returns how many moves Next made, the run's link, and each way in which a status was false.
  * @param {(request: object) => Promise<View>} simulate
  * @param {{ program: string, step: string, nodeCount: number, seed: number, maxMoves: number }} settings
  */
-async function playRandomRun(simulate, { program, step, nodeCount, seed, maxMoves }) {
+globalThis.playRandomRun = async (simulate, { program, step, nodeCount, seed, maxMoves }) => {
   let state = seed;
   /** @type {<T>(items: T[]) => T} */
   const any = (items) => items[Math.floor(((state = (state * 48271) % 0x7fffffff) / 0x7fffffff) * items.length)];
@@ -58,4 +57,4 @@ async function playRandomRun(simulate, { program, step, nodeCount, seed, maxMove
     }
   }
   return { link, moveCount, promiseCount: promises.length, problems };
-}
+};

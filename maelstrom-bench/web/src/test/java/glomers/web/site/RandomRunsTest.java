@@ -41,9 +41,7 @@ final class RandomRunsTest {
       throws IOException, InterruptedException {
     try (SiteBrowser site = new SiteBrowser(profile)) {
       site.browser.page().exposeFunction("simulate", json -> Worker.answer((String) json[0]));
-      site.browser
-          .page()
-          .addInitScript(Programs.text("random-runs.js") + "window.playRandomRun = playRandomRun;");
+      site.browser.page().addInitScript(Programs.text("random-runs.js"));
       site.open("play.html");
 
       int promiseCount = 0;
