@@ -83,9 +83,13 @@ final class RunawayTest {
     assertSolutionPasses();
   }
 
+  /** The tests' clock counts iterations, so the loop throws in only some of them. */
   @Test
   void a_loop_whose_catch_hides_a_typo_gets_advice_about_the_catch() throws Exception {
-    tutorial.playReplaced("3c", "return await rpc(peer, body)", "return await rcp(peer, body)");
+    tutorial.playReplaced(
+        "3c",
+        "while (true) {\n    try {\n      return await rpc(",
+        "for (let i = 0; ; i++) {\n    try {\n      if (i % 100000 === 0) return await rcp(");
     assertThat(tutorial.check()).contains("ran for a second", "catch", "may be hiding an error");
   }
 
