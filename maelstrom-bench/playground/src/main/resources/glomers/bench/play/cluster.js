@@ -32,8 +32,7 @@ const Address = {
     const [made, upcoming] = replay ? [[], replay.moves] : [choices, future];
     // Another playground may have another default size, and counts its nodes from n0, whichever nodes a shrunk run has kept.
     const count = nodes.join() === DEFAULT_NODE_NAMES.join() ? nodeCount : nodes.length;
-    const rename = (text) => text.replace(/\bn\d+\b/g, (name) => (nodes.includes(name) ? `n${nodes.indexOf(name)}` : name));
-    const part = ({ act, node, message, ask }) => Address.ofChoice({ act, node: rename(node), message: message && { ...message, subject: rename(message.subject) }, ask });
+    const part = (choice) => Address.ofChoice(choice).replace(/(?<=[~:])n\d+\b/g, (name) => (nodes.includes(name) ? `n${nodes.indexOf(name)}` : name));
     const setting = [program + (count ? `~${count}` : ""), step + (hasDisk ? "~disk" : "")];
     return [...setting, ...made.map(part), ...(upcoming.length > 0 ? ["|"] : []), ...upcoming.map(part)].join("/");
   },

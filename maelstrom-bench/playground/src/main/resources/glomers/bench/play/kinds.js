@@ -16,19 +16,12 @@ const answeredOf = (view, verb) => view.asked.filter((one) => one.function === v
 /** What a client would read at a node now; nothing if it would get no answer. */
 const readAt = (view, name) => (view.down.includes(name) ? undefined : view.sight.reads[name]?.output);
 
-/** Since when a node has its memory. */
-const bornAt = (view, name) =>
-  view.choices.reduce((born, { act, node }, i) => (act === "KILL" && node === name ? view.done[i].nanos : born), -Infinity);
-
 /** For programs that nobody has written words for. */
 const ANY = {
   asked: (one) => Words.asked(one),
   reason: (text) => text,
   open: () => "Select a node to send it a request.",
-  holds: (view, name) => {
-    const { [name]: reads } = view.sight.reads;
-    return { text: reads && !view.down.includes(name) ? Format.value(Words.answered(reads), 200) : "" };
-  },
+  holds: ({ sight }, name) => ({ text: sight.reads[name] && Format.value(Words.answered(sight.reads[name]), 200) }),
   cells: () => [],
   label: ({ value }) => Format.value(value, 12),
   coming: (names, values) => `${names} will receive ${values}`,
@@ -68,7 +61,8 @@ const LOG = {
   everywhere: (messages) => `Clients read ${messages} at every node.`,
   /** Returns the entries that a node has stored. A node that does not expose its log is judged by its messages since its last crash. */
   stored(view, name) {
-    const isRecent = (nanos) => nanos > bornAt(view, name) && nanos <= nowOf(view);
+    const restart = view.done[view.choices.findLastIndex(({ act, node }) => act === "KILL" && node === name)];
+    const isRecent = (nanos) => nanos > (restart?.nanos ?? -Infinity) && nanos <= nowOf(view);
     const acknowledged = answeredOf(view, "send").filter(({ node, completedNanos }) => node === name && isRecent(completedNanos));
     const received = view.sent.filter(({ message }) => message.dest === name && message.fate === "DELIVERED" && isRecent(message.endNanos));
     const updates = received.map(bodyOf).filter(({ type }) => type === "update").flatMap(({ messages }) => messages ?? []);

@@ -47,13 +47,16 @@ class Outlook {
     if (verdict.kind === "crashed") {
       return undefined;
     }
-    if (asked.length === 0 && up.length > 0 && !this.isEndless) {
+    if (this.isEndless) {
+      return advance;
+    }
+    if (asked.length === 0 && up.length > 0) {
       return move("ASK", up.find((name) => !cut.includes(name)) ?? up[0], asks[0]);
     }
-    if (BROKEN.includes(verdict.kind) && !this.isEndless) {
+    if (BROKEN.includes(verdict.kind)) {
       return flyingCount > 0 ? advance : undefined;
     }
-    if (this.isEndless || (this.open.length > 0 && this.isCertain)) {
+    if (this.open.length > 0 && this.isCertain) {
       return advance;
     }
     // A second crash restarts a node, and a second partition reconnects it.
