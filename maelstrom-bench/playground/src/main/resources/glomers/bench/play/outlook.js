@@ -77,7 +77,8 @@ class Outlook {
     /** @type {(cells: Cell[]) => string} */
     const list = (cells) => listed([...new Set(cells.map(kind.label))]);
     if (behind.length > 0) {
-      const coming = behind.flatMap(this.#missingAt).filter((cell) => behind.every((name) => Outlook.#includes(this.#cellsAtEnd(name), cell)));
+      const missing = behind.flatMap(this.#missingAt);
+      const coming = this.#cellsAtEnd(behind[0]).filter((cell) => Outlook.#includes(missing, cell) && behind.every((name) => Outlook.#includes(this.#cellsAtEnd(name), cell)));
       return this.isCertain && coming.length > 0 && `${kind.coming(listed(behind), list(coming))} if nothing else goes wrong.`;
     }
     const common = this.#cellsNow(view.nodes[0]).filter((cell) => view.nodes.every((name) => Outlook.#includes(this.#cellsNow(name), cell)));

@@ -202,6 +202,14 @@ final class PlaygroundTest {
   }
 
   @Test
+  void the_status_lists_the_coming_messages_in_the_order_of_the_log() {
+    play(
+        "kafka/lin-kv/ask~n0~send~{\"key\":\"k\",\"msg\":1}"
+            + "/ask~n1~send~{\"key\":\"k\",\"msg\":2}");
+    assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2 at");
+  }
+
+  @Test
   void a_run_with_concurrent_writes_ends_when_the_nodes_agree() {
     play("txn-rw-register/last-writer/ask~n1~txn~[[\"w\",1,1]]/ask~n0~txn~[[\"w\",1,2]]/all");
     assertThat(site.text(".verdict")).isEqualTo("Every node has x=1.");
