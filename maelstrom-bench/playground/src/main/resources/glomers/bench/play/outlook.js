@@ -7,6 +7,9 @@
  * A run has ended when no request is open, no fault is in force, and every node returns what it returns at the end of the simulation.
  */
 class Outlook {
+  /** Next advances time this often for an election. A quorum may never elect a leader, because a node that lost its state may not vote. */
+  static #MAX_ELECTION_WAITS = 6;
+
   /** @param {Run} run */
   constructor({ view, kind }) {
     this.view = view;
@@ -20,6 +23,10 @@ class Outlook {
     /** The requests that may still succeed. */
     this.open = pending.filter((request) => (this.isCertain ? request.outcome === "ok" : !hasReachedCrashedNode(request)));
     this.behind = view.nodes.filter((name) => this.#missingAt(name).length > 0);
+    const roles = view.nodes.filter((name) => !view.cut.includes(name)).flatMap((name) => RaftDrawing.stateOf(view, name)?.role ?? []);
+    const waits = view.choices.slice(view.choices.findLastIndex(({ node }) => node !== "")).filter(({ act }) => act === "WAIT");
+    /** Whether a fault has left a Raft quorum without a leader. Next shows the election before it undoes the fault. */
+    this.isElecting = hasFault && 2 * roles.length > view.nodes.length && !roles.includes("leader") && waits.length < Outlook.#MAX_ELECTION_WAITS;
   }
 
   /** @type {(cells: Cell[], cell: Cell) => boolean} */
@@ -56,7 +63,7 @@ class Outlook {
     if (BROKEN.includes(verdict.kind)) {
       return flyingCount > 0 ? advance : undefined;
     }
-    if (this.open.length > 0 && this.isCertain) {
+    if (this.isElecting || (this.open.length > 0 && this.isCertain)) {
       return advance;
     }
     // A second crash restarts a node, and a second partition reconnects it.
@@ -79,7 +86,7 @@ class Outlook {
     if (behind.length > 0) {
       const missing = behind.flatMap(this.#missingAt);
       const coming = this.#cellsAtEnd(behind[0]).filter((cell) => Outlook.#includes(missing, cell) && behind.every((name) => Outlook.#includes(this.#cellsAtEnd(name), cell)));
-      return this.isCertain && coming.length > 0 && `${kind.coming(listed(behind), list(coming))} if nothing else goes wrong.`;
+      return this.isCertain && !this.isElecting && coming.length > 0 && `${kind.coming(listed(behind), list(coming))} if nothing else goes wrong.`;
     }
     const common = this.#cellsNow(view.nodes[0]).filter((cell) => view.nodes.every((name) => Outlook.#includes(this.#cellsNow(name), cell)));
     return this.open.length === 0 && common.length > 0 && kind.everywhere(list(common));

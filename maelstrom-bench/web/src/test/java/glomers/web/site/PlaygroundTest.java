@@ -76,6 +76,10 @@ final class PlaygroundTest {
   private static final Set<String> STEPS_THAT_NEED_THREE_NODES =
       Set.of("broadcast/hub", "kafka/raft", "txn-rw-register/read-committed");
 
+  /** A run in which n0 leads, and all three nodes have committed the message 5. */
+  private static final String COMMITTED_IN_RAFT =
+      "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}/wait/all/all/wait/all/all";
+
   private static SiteBrowser site;
 
   @BeforeAll
@@ -174,6 +178,28 @@ final class PlaygroundTest {
         .matches("n[12] leads term \\d. Clients read 1 at every node.");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cut~n0", "kill~n0"})
+  void next_shows_the_election_before_it_undoes_a_fault_of_the_leader(String fault)
+      throws InterruptedException {
+    play(COMMITTED_IN_RAFT + "/" + fault);
+    for (int move = 0; move < 20 && !site.text(".verdict").contains("leads term 3"); move++) {
+      next();
+    }
+    assertThat(site.text(".verdict")).containsPattern("n[12] leads term 3");
+    assertThat(site.text("#done")).doesNotContain("reconnect", "restart");
+    finishWithin(40);
+    assertThat(site.text(".verdict")).endsWith("Clients read 5 at every node.");
+  }
+
+  @Test
+  void next_gives_up_an_election_in_which_a_restarted_node_may_not_vote()
+      throws InterruptedException {
+    play(COMMITTED_IN_RAFT + "/kill~n1/kill~n1/cut~n0");
+    finishWithin(60);
+    assertThat(site.text(".verdict")).endsWith("Clients read 5 at every node.");
+  }
+
   @Test
   void next_restarts_a_node_if_raft_has_no_quorum() throws InterruptedException {
     play("kafka/raft~disk/all/all/all/all/kill~n0/kill~n1/ask~n2~send~{\"key\":\"k\",\"msg\":6}");
@@ -233,9 +259,7 @@ final class PlaygroundTest {
   @Test
   void a_poll_at_a_partitioned_follower_stays_open_until_next_reconnects_it()
       throws InterruptedException {
-    play(
-        "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}"
-            + "/wait/all/all/wait/all/all/cut~n1/ask~n1~poll~null");
+    play(COMMITTED_IN_RAFT + "/cut~n1/ask~n1~poll~null");
     assertThat(site.text(".verdict"))
         .isEqualTo("n0 leads term 2. The request “poll” to n1 is still open.");
     finishWithin(20);
