@@ -42,7 +42,7 @@ async function ask(worker, question) {
       resolve({ problem, isUnavailable: true });
     };
     // Nothing else stops a node that never returns.
-    const timer = setTimeout(stop, MAX_WAIT_MILLIS, `The simulator did not respond for ${MAX_WAIT_MILLIS / 1000} s and was stopped. Reload the page, or start over.`);
+    const timer = setTimeout(stop, MAX_WAIT_MILLIS, `The simulator did not respond for ${MAX_WAIT_MILLIS / 1000} s and was stopped. Reload the page to try again.`);
     worker.thread.onmessage = ({ data: [, text] }) => {
       clearTimeout(timer);
       resolve(JSON.parse(text));

@@ -108,7 +108,7 @@ function nodejs(program, lineCount, prelude, parts) {
 
   const stopLoop = (place, what) => {
     endLine = place;
-    advice = { isFatal: true, lines: [place], text: `This code ${what} without returning, so the node was stopped. A node cannot receive messages while it loops: end the loop, or wait with await or a timer. If the loop has a catch, that may be hiding an error such as a misspelled name: log what it catches.` };
+    advice = { isFatal: true, lines: [place], text: `This code ${what} without returning, so the node was stopped. A node cannot receive messages while it loops: end the loop, or wait with await or a timer. A catch in the loop may be hiding an error, such as a misspelled name, so log the errors that it catches.` };
     life.end = `hung${place ? ` in line ${place}` : ""} and was stopped`;
     throw ENDED;
   };
