@@ -230,8 +230,8 @@ final class PlaygroundTest {
   @Test
   void the_status_lists_the_coming_messages_in_the_order_of_the_log() {
     play(
-        "kafka/lin-kv/ask~n0~send~{\"key\":\"k\",\"msg\":1}"
-            + "/ask~n1~send~{\"key\":\"k\",\"msg\":2}");
+        "kafka/leader/ask~n0~send~{\"key\":\"k\",\"msg\":1}/wait/all/all"
+            + "/cut~n0/ask~n1~send~{\"key\":\"k\",\"msg\":2}/cut~n0");
     assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2 at");
   }
 
