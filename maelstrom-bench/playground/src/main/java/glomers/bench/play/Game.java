@@ -3,6 +3,7 @@ package glomers.bench.play;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
+import glomers.bench.explain.Trial;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Latency;
 import glomers.bench.network.MessageJournal;
@@ -25,7 +26,6 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunChecker;
-import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Topologies;
 import glomers.core.node.Hardship;
 import glomers.core.node.Promises;
@@ -181,8 +181,11 @@ final class Game {
       RunRecord located = OriginReplay.addOrigins(run.record(), test);
       return new CheckedRun(located, Explainer.explained(run.verdict(), located));
     }
-    Function<Plan, Validity> experiment =
-        plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();
+    Function<Plan, Trial> experiment =
+        plan -> {
+          RunRecord variant = run(plan, program);
+          return Trial.of(RunChecker.check(variant, true, _ -> {}).validity(), variant);
+        };
     return run.verdict().validity().isFailure()
         ? new CheckedRun(
             run.record(),

@@ -4,6 +4,7 @@ import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.joining;
 
+import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
@@ -23,7 +24,9 @@ import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,6 +42,9 @@ import java.util.stream.Stream;
  * of messages, the overlap of operations, the early start of the clients, and all other variations
  * of timing. An experiment in which a request still hangs confirms no cause. With processes, the
  * plan must fail in most of its replays, and five runs without the candidate must all pass.
+ *
+ * <p>Removing any candidate can also change which random numbers a node draws. A simulated
+ * experiment therefore counts only if its result also holds with other random numbers.
  */
 final class Causes {
 
@@ -52,6 +58,11 @@ final class Causes {
   private static final int MAX_SPACED_OPERATIONS = 12;
 
   private static final long CRASH_MARGIN_NANOS = 1_000_000_000;
+
+  /** A cause must hold with this many other seeds, out of {@link #MAX_OTHER_SEEDS}. */
+  private static final int CONFIRMING_SEEDS = 3;
+
+  private static final int MAX_OTHER_SEEDS = 8;
 
   private static final Set<Kind> STALENESS = Set.of(Kind.LAG, Kind.REPLICAS);
 
@@ -73,10 +84,10 @@ final class Causes {
   private final RecordQueries run;
   private final Plan plan;
   private final List<Disturbance> disturbances;
-  private final Function<Plan, Validity> experiment;
+  private final Function<Plan, Trial> experiment;
+  private final Map<Plan, Trial> trials = new HashMap<>();
 
-  Causes(
-      FailureQueries failed, List<Disturbance> disturbances, Function<Plan, Validity> experiment) {
+  Causes(FailureQueries failed, List<Disturbance> disturbances, Function<Plan, Trial> experiment) {
     this.failed = failed;
     this.run = failed.recorded();
     this.plan = run.record().plan().orElseThrow();
@@ -115,20 +126,49 @@ final class Causes {
             && run.record().failure().filter(RunRecord.Failure::isCrash).isPresent();
     Plan control =
         mayEndTooSoon ? variant.withEnd(variant.endNanos() + CRASH_MARGIN_NANOS) : variant;
-    Validity validity = experiment.apply(control);
+    Validity validity = trial(control).validity();
     // Most checkers cannot pass a run without final reads, which shrinking may have removed.
     return validity == Validity.UNKNOWN && !control.hasFinalPhase()
         ? passing(control.withFinalPhase())
         : Optional.of(control).filter(_ -> validity == Validity.VALID);
   }
 
-  private static Explanation confirmed(Explanation fact, String condition, Plan control) {
-    return new Explanation(
-        fact.topic(),
-        fact.sentence() + " " + condition + ", the same run passes.",
-        fact.events(),
-        Optional.of(control),
-        fact.blocked());
+  private Trial trial(Plan variant) {
+    return trials.computeIfAbsent(variant, experiment);
+  }
+
+  /** Names a fact as the cause, unless its control may have passed by chance. */
+  private Optional<Explanation> confirmed(Explanation fact, String condition, Plan control) {
+    String sentence = fact.sentence() + " " + condition + ", the same run passes.";
+    return Optional.of(
+            new Explanation(
+                fact.topic(), sentence, fact.events(), Optional.of(control), fact.blocked()))
+        .filter(_ -> plan.clock() == Clock.REAL || holdsWithOtherRandomNumbers(control));
+  }
+
+  /**
+   * Repeats an experiment with other seeds, from which a plan takes only the nodes' random numbers.
+   * The control must never fail. A seed confirms the cause if it changes none of the control's
+   * messages, or if the original plan fails with that seed too.
+   */
+  private boolean holdsWithOtherRandomNumbers(Plan control) {
+    int confirming = 0;
+    for (int offset = 1; offset <= MAX_OTHER_SEEDS && confirming < CONFIRMING_SEEDS; offset++) {
+      Trial other = trial(reseeded(control, offset));
+      if (other.validity().isFailure()) {
+        return false;
+      }
+      if (other.validity() == Validity.VALID
+          && (other.hasMessagesOf(trial(control))
+              || trial(reseeded(plan, offset)).validity().isFailure())) {
+        confirming++;
+      }
+    }
+    return confirming == CONFIRMING_SEEDS;
+  }
+
+  private static Plan reseeded(Plan plan, int offset) {
+    return plan.withOptions(plan.options().withSeed(plan.options().seed() + offset));
   }
 
   // ---------------------------------------------------------------------------------------- faults
@@ -144,8 +184,10 @@ final class Causes {
                 : plan.named(Set.of(Kind.LOSS)).isEmpty()
                     ? "Without the duplicate"
                     : "If that message arrives";
+    // The faults are worth describing even if they cannot be confirmed as the cause.
     return passing(plan.withFaults(List.of()).without(decisions))
-        .flatMap(control -> describeFaults().map(fact -> confirmed(fact, condition, control)));
+        .flatMap(control ->
+            describeFaults().map(fact -> confirmed(fact, condition, control).orElse(fact)));
   }
 
   private Optional<Explanation> describeFaults() {
@@ -263,7 +305,7 @@ final class Causes {
             failed.operations().stream().limit(MAX_NAMED).<Event>map(Event.Invoked::new).toList());
     return passing(
             plan.withOptions(Settings.NONE.with(Setting.CLOCK_TICK, 1).applyTo(plan.options())))
-        .map(control ->
+        .flatMap(control ->
             confirmed(
                 fact,
                 mayShareTick
@@ -290,7 +332,7 @@ final class Causes {
               stale.isEmpty() ? cause : cause.showing(stale.getLast().request().event("stale")));
     }
     return passing(plan.without(plan.named(STALENESS)))
-        .map(control ->
+        .flatMap(control ->
             confirmed(
                 stale.getFirst().explainStaleRead(),
                 "If the service always uses its latest state",
@@ -321,7 +363,7 @@ final class Causes {
                     removed.size()),
             removed.stream().filter(_ -> areNamed).flatMap(one -> one.events().stream()).toList());
     return passing(plan.without(plan.named(kinds)))
-        .map(control -> confirmed(fact, condition, control));
+        .flatMap(control -> confirmed(fact, condition, control));
   }
 
   // ----------------------------------------------------------------------------------------- races
@@ -347,7 +389,7 @@ final class Causes {
             format(
                 "If they start %s apart%s",
                 Seconds.of(gapNanos), isSymmetric ? ", in either order" : "");
-        return Optional.of(confirmed(describeRace(operations, spanNanos), condition, control));
+        return confirmed(describeRace(operations, spanNanos), condition, control);
       }
     }
     return Optional.empty();
@@ -423,6 +465,6 @@ final class Causes {
     return passingRetimed(
             retimed(
                 plan.operations().stream().map(one -> one.at(one.atNanos() + gapNanos)).toList()))
-        .map(control -> confirmed(fact, condition, control));
+        .flatMap(control -> confirmed(fact, condition, control));
   }
 }

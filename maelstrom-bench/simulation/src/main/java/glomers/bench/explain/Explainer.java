@@ -61,14 +61,14 @@ public final class Explainer {
    *
    * @param record a run with its messages and its plan
    * @param original the run before shrinking, for which the advice must hold too
-   * @param experiment runs a plan, and returns its verdict; UNKNOWN if time has run out
+   * @param experiment runs a plan, and returns its result, which is UNKNOWN if time has run out
    * @param isMinimal whether the failure is known to need every fault and decision of its plan
    */
   public static RunVerdict tested(
       RunVerdict verdict,
       RunRecord record,
       RunRecord original,
-      Function<Plan, Validity> experiment,
+      Function<Plan, Trial> experiment,
       boolean isMinimal) {
     FailureQueries failed =
         new FailureQueries(new RecordQueries(record), verdict.anomalies(), original);

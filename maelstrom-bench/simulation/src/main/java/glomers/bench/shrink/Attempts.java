@@ -3,6 +3,7 @@ package glomers.bench.shrink;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.engine.LimitClock;
+import glomers.bench.explain.Trial;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
@@ -266,17 +267,17 @@ sealed class Attempts permits ProcessAttempts {
   }
 
   /**
-   * Runs a plan as an experiment, and returns its verdict.
+   * Runs a plan as an experiment.
    *
    * @param endNanos the clock's time at which to give up with UNKNOWN
    */
-  Validity verdictOf(Plan plan, long endNanos) {
+  Trial trial(Plan plan, long endNanos) {
     if (clock.nanoTime() - endNanos > 0) {
-      return Validity.UNKNOWN;
+      return new Trial(Validity.UNKNOWN);
     }
-    return run(RunSpec.of(plan, program), false, RunObserver.NONE, endNanos)
-        .map(this::validityOfControl)
-        .orElse(Validity.UNKNOWN);
+    return run(RunSpec.of(plan, program), true, RunObserver.NONE, endNanos)
+        .map(control -> Trial.of(validityOfControl(control), control.record()))
+        .orElse(new Trial(Validity.UNKNOWN));
   }
 
   /**

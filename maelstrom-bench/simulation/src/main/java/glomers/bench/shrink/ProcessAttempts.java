@@ -4,6 +4,7 @@ import static java.util.function.Predicate.not;
 
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.engine.LimitClock;
+import glomers.bench.explain.Trial;
 import glomers.bench.history.Operation;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
@@ -258,7 +259,7 @@ final class ProcessAttempts extends Attempts {
 
   /** Runs a plan several times, and returns VALID only if all those runs pass. */
   @Override
-  Validity verdictOf(Plan plan, long endNanos) {
+  Trial trial(Plan plan, long endNanos) {
     Candidate control = candidate(plan);
     double recoveryNanos = plan.hasFinalPhase() ? 1e9 * plan.options().load().recoverySeconds() : 0;
     if (!verdicts.containsKey(control)
@@ -267,7 +268,7 @@ final class ProcessAttempts extends Attempts {
         take(results.iterator(), control);
       }
     }
-    return verdicts.getOrDefault(control, Validity.UNKNOWN);
+    return new Trial(verdicts.getOrDefault(control, Validity.UNKNOWN));
   }
 
   /** Returns a candidate's runs, and records its verdict unless time ran out before their end. */

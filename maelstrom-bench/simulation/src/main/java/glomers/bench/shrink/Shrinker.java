@@ -259,7 +259,7 @@ public final class Shrinker {
                     verdict,
                     record,
                     original.record(),
-                    plan -> attempts.verdictOf(plan, endNanos),
+                    plan -> attempts.trial(plan, endNanos),
                     isMinimal)
                 : Explainer.explained(verdict, record, original.record()));
     Extent ifFinished = isReliable ? Extent.MINIMAL : Extent.INTERMITTENT;

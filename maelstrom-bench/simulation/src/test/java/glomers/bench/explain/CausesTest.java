@@ -10,6 +10,7 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.fixture.SmallNode.Incoming;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
@@ -33,9 +34,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests that a cause is named only if an experiment confirms it, and that the trace shows it. */
@@ -212,7 +217,9 @@ final class CausesTest {
             RunChecker.check(run.record()),
             run.record(),
             run.record(),
-            plan -> Runs.summary(RunSpec.of(plan, SmallNode.program(storesNothing))).validity(),
+            plan ->
+                new Trial(
+                    Runs.summary(RunSpec.of(plan, SmallNode.program(storesNothing))).validity()),
             false);
     assertThat(run.record().isDisturbed()).isTrue();
     assertThat(tested.causes()).isEmpty();
@@ -294,6 +301,79 @@ final class CausesTest {
                     node.after(200, () -> generate.reply("id", node.name + node.millis() / 1000)));
     assertThat(shrunkScreen(test("unique-ids", 1, "--time-limit 2 --rate 100", usesSeconds)))
         .contains("Two generate operations at n0 started within 201 ms", "If they start 1 s apart");
+  }
+
+  /** Explains a run of two concurrent requests, with the first seed for which the run fails. */
+  private static List<String> causesOfTwoIds(int nodes, Consumer<SmallNode> node) {
+    ProgramSource program = SmallNode.program(node);
+    var generate = new Invocation("generate", Json.nothing());
+    Plan plan =
+        test("unique-ids", nodes, "--time-limit 1 --concurrency 2", node)
+            .toPlan()
+            .withOperations(
+                List.of(
+                    new PlannedOperation(0, 0, generate), new PlannedOperation(0, 1, generate)));
+    Function<Plan, CheckedRun> run = one -> CheckedRun.recorded(RunSpec.of(one, program));
+    CheckedRun failed =
+        LongStream.range(0, 1_000)
+            .mapToObj(seed -> run.apply(plan.withOptions(plan.options().withSeed(seed))))
+            .filter(one -> one.verdict().validity().isFailure())
+            .findFirst()
+            .orElseThrow();
+    Function<Plan, Trial> experiment =
+        run.andThen(one -> Trial.of(one.verdict().validity(), one.record()));
+    return Explainer.tested(failed.verdict(), failed.record(), failed.record(), experiment, false)
+        .causes();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 12, 100})
+  void random_ids_that_collide_by_chance_are_not_blamed_on_timing(int ids) {
+    Consumer<SmallNode> drawsIds =
+        node -> {
+          // As in Go, the runtime draws from the same generator as the program.
+          node.every(100, () -> node.random().nextLong());
+          node.on("generate", generate -> generate.reply("id", node.random().nextInt(ids)));
+        };
+    assertThat(causesOfTwoIds(2, drawsIds)).noneMatch(sentence -> sentence.contains("passes"));
+  }
+
+  @Test
+  void a_race_that_needs_a_rare_random_choice_is_named_if_the_control_does_not_depend_on_it() {
+    // A preempted handler reads the shared counter long before it stores the next value.
+    Consumer<SmallNode> seldomPreempted =
+        node -> {
+          long[] next = {0};
+          node.on(
+              "generate",
+              generate -> {
+                long id = next[0];
+                Runnable finish =
+                    () -> {
+                      next[0] = id + 1;
+                      generate.reply("id", id);
+                    };
+                if (node.random().nextInt(20) == 0) {
+                  node.after(100, finish);
+                } else {
+                  finish.run();
+                }
+              });
+        };
+    assertThat(causesOfTwoIds(1, seldomPreempted)).anyMatch(one -> one.contains("start 1 s apart"));
+  }
+
+  @Test
+  void a_race_is_named_if_it_fails_with_any_random_numbers() {
+    Consumer<SmallNode> usesSeconds =
+        node ->
+            node.on(
+                "generate",
+                generate -> {
+                  node.send(node.others.getFirst(), "nonce", "value", node.random().nextLong());
+                  generate.reply("id", node.millis() / 1000);
+                });
+    assertThat(causesOfTwoIds(2, usesSeconds)).anyMatch(one -> one.contains("start 1 s apart"));
   }
 
   @Test
@@ -495,7 +575,8 @@ final class CausesTest {
             record,
             control -> {
               controls.add(control);
-              return control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID;
+              return new Trial(
+                  control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID);
             },
             false);
 
@@ -515,7 +596,8 @@ final class CausesTest {
             .record();
 
     RunVerdict tested =
-        Explainer.tested(RunChecker.check(record), record, record, _ -> Validity.VALID, false);
+        Explainer.tested(
+            RunChecker.check(record), record, record, _ -> Trial.of(Validity.VALID, record), false);
 
     assertThat(tested.evidence().explanations())
         .map(Explanation::topic)
