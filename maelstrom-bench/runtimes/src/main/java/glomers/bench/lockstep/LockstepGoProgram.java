@@ -141,7 +141,7 @@ public final class LockstepGoProgram implements ProgramSource {
         // As under tracing, later incarnations sample fewer preemption points.
         var machine =
             new LockstepGuest.Machine(
-                false, preemptionShare / starts.incrementAndGet(), hasInterfaces);
+                SCHEDULER_VERSION, preemptionShare / starts.incrementAndGet(), hasInterfaces);
         return new LockstepGuest(
             supervisor(arguments), launch.file(), files, nextProcess++, machine, world);
       };

@@ -44,11 +44,11 @@ final class LockstepGuest extends StreamGuest {
   /**
    * The properties of a node's simulated machine that differ between runs.
    *
-   * @param backsOff whether the sleeps of an idle polling loop grow
+   * @param schedulerVersion selects the polling loops that are slowed down
    * @param preemptionShare the fraction of the preemption points at which a thread pauses
    * @param hasInterfaces whether a Go node can list network interfaces
    */
-  record Machine(boolean backsOff, double preemptionShare, boolean hasInterfaces) {}
+  record Machine(long schedulerVersion, double preemptionShare, boolean hasInterfaces) {}
 
   private final NodeServer server;
   private final Path program;
@@ -90,7 +90,7 @@ final class LockstepGuest extends StreamGuest {
   static boolean endsForWantOfProcess(SocketChannel socket, Path folder) throws IOException {
     var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket)));
     byte[] surroundings =
-        ("0 0 1 false true false 1 false " + folder).getBytes(StandardCharsets.UTF_8);
+        ("0 0 1 false 2 false 1 false " + folder).getBytes(StandardCharsets.UTF_8);
     socket.write(turn(0, 0, surroundings));
     boolean wantsProcess = false;
     int kind;
@@ -129,7 +129,7 @@ final class LockstepGuest extends StreamGuest {
     long seed = world.random().nextLong(Long.MAX_VALUE);
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
-            + (files.areKept() + " " + machine.backsOff + " " + recordsOrigins + " ")
+            + (files.areKept() + " " + machine.schedulerVersion + " " + recordsOrigins + " ")
             + (world.clock().wallTickNanos() + " " + machine.hasInterfaces + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }

@@ -90,6 +90,12 @@ public final class LockstepProgram implements ProgramSource {
       Pattern.compile("-[a-zA-Z]*[IES][a-zA-Z]*|--(import|(experimental-)?loader)(=.*)?");
 
   /**
+   * Marks the plans in which every spinning loop is slowed down. In plans of version 2 only a loop
+   * that reads the clock is slowed down, and in those of version 1 none is.
+   */
+  private static final long SCHEDULER_VERSION = 5;
+
+  /**
    * The number of distinct hash seeds. Real Python processes each pick a random seed for string
    * hashes, so simulated nodes must not all share one seed either.
    */
@@ -235,13 +241,13 @@ public final class LockstepProgram implements ProgramSource {
   private final class Run implements ProgramSource {
     private int started;
     private int firstSalt;
-    private boolean backsOff = true;
+    private long schedulerVersion = SCHEDULER_VERSION;
 
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
-        backsOff = !decisions.needFirstScheduler();
+        schedulerVersion = decisions.schedulerVersion(SCHEDULER_VERSION);
         return nodes.create(output, chance, decisions);
       };
     }
@@ -255,7 +261,7 @@ public final class LockstepProgram implements ProgramSource {
         }
         try {
           NodeServer interpreter = interpreter(arguments, firstSalt + started);
-          var machine = new LockstepGuest.Machine(backsOff, 0, false);
+          var machine = new LockstepGuest.Machine(schedulerVersion, 0, false);
           return new LockstepGuest(
               interpreter, launch.file(), files, FIRST_PROCESS + started++, machine, world);
         } catch (UncheckedIOException e) {

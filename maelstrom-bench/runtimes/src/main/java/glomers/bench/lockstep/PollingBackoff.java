@@ -4,10 +4,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lengthens the sleeps of an idle polling loop, which is a loop that polls STDIN, reads the clock,
- * and sleeps for at most two milliseconds. Each sleep is extended to the time for which the loop
- * has been idle, up to a limit. Input ends the sleep early. Loops that do not read the clock are
- * left alone, because they may measure time by counting iterations.
+ * Lengthens the sleeps of an idle loop that polls STDIN. Each sleep is extended to the time for
+ * which the loop has been idle, up to a limit. Input ends the sleep early.
+ *
+ * <p>The loop must either spin without sleeping, or read the clock and sleep for at most two
+ * milliseconds. A loop that sleeps without reading the clock is left alone, because it may measure
+ * time by counting its sleeps. The iterations of a spinning loop have no fixed duration.
  *
  * <p>The limit is 20 ms, and only a single-threaded Python node is affected.
  */
@@ -23,7 +25,7 @@ final class PollingBackoff {
    * Returns when to wake a node whose turn has ended.
    *
    * @param dueNanos when the node wants to wake
-   * @param hasOnlyPolled whether it polled and read the clock in this turn, without input or output
+   * @param hasOnlyPolled whether it ran such a loop in this turn, without input or output
    */
   long wakeUpNanos(long nowNanos, long dueNanos, boolean hasOnlyPolled) {
     if (!hasOnlyPolled || dueNanos - nowNanos > MAX_POLLING_SLEEP_NANOS) {

@@ -36,7 +36,7 @@
  *   <li>A random seed.
  *   <li>The process ID.
  *   <li>{@code true} if the node's files survive a kill ({@code --keep-files}).
- *   <li>{@code true} if the node may send {@code i} frames; {@code false} for plans of version 1.
+ *   <li>The plan's scheduler version, which selects the loops that send {@code i} frames.
  *   <li>{@code true} if the node must report the events of its tasks.
  *   <li>The resolution of the wall clock, in nanoseconds.
  *   <li>{@code true} if a Go node has network interfaces.
@@ -52,8 +52,8 @@
  *   <li>{@code o}, {@code e}: The node wrote the payload to STDOUT or STDERR.
  *   <li>{@code p}: The prelude refused a call by raising an error in the node. The content names
  *       the feature, such as {@code other processes}.
- *   <li>{@code i}: The node has polled STDIN and read the clock in this turn. If the node stays
- *       idle, its next turn is later than it requests.
+ *   <li>{@code i}: The node has run a loop that {@code PollingBackoff} slows down. If the node
+ *       stays idle, its next turn is later than it requests.
  *   <li>{@code w}: The node is waiting, which ends its turn. The payload is the wake-up time (8
  *       bytes; {@code Long.MAX_VALUE} means never), and 1 if input also wakes the node (1 byte).
  *   <li>{@code c}: The node is about to change a file; sent only with {@code --keep-files}. The

@@ -3,6 +3,8 @@ package glomers.bench.lockstep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.engine.Decisions;
+import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.TestResult;
 import glomers.bench.node.Guest;
 import glomers.bench.options.Settings;
@@ -12,6 +14,7 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +22,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,12 +177,14 @@ final class LockstepProgramTest {
   @CsvSource({
     "time.time(); time.sleep(0.001), 20, 200",
     "time.time(), 20, 500",
+    "pass, 20, 500",
     "time.sleep(0.001), 300, 1000",
+    "poll(); poll(); time.sleep(0.001), 900, 3000",
     "import asyncio; time.time(); time.sleep(0.001), 300, 1000",
     "import signal; signal.alarm(99); time.time(); time.sleep(0.001), 300, 1000",
     "import threading; rounds > 1 or threading.Timer(*[0.9] + [int]).start(); time.time(); time.sleep(0.001), 300, 1000"
   })
-  void idle_polling_is_slowed_down_only_if_it_reads_the_clock_and_nothing_else_can_run(
+  void idle_polling_is_slowed_down_unless_it_counts_sleeps_or_something_else_can_run(
       String idle, int fewest, int most) throws IOException {
     String node =
         """
@@ -202,6 +209,35 @@ final class LockstepProgramTest {
             reply(json.loads(line))
         """;
     simulate("node.py", String.format(Locale.ROOT, node, idle, fewest, most)).assertValid();
+  }
+
+  @Test
+  void a_plan_keeps_the_pace_at_which_its_spinning_loop_was_recorded() throws IOException {
+    String node =
+        """
+        import json, select, sys
+        rounds = 0
+        while True:
+            rounds += 1
+            if select.select([sys.stdin], [], [], 0)[0]:
+                m = json.loads(sys.stdin.readline())
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": rounds}
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        """;
+    LockstepProgram program = start(Files.writeString(folder.resolve("node.py"), node), false);
+    TestOptions options = TestOptions.defaults("unique-ids", 1).with("--time-limit 1 --rate 5");
+    Plan plan = new RunSpec(options, program, List.of()).toPlan();
+    Plan released = plan.without(plan.named(Set.of(Decisions.Kind.SCHEDULER_VERSION)));
+    ToLongFunction<Plan> rounds =
+        one -> RunSpec.of(one, program).run(RunObserver.NONE).history().getLast().output().asLong();
+
+    assertThat(rounds.applyAsLong(plan)).isLessThan(1_000);
+    assertThat(rounds.applyAsLong(released)).isGreaterThan(5_000);
+
+    var failing =
+        new RunSpec(TestOptions.defaults("echo", 1).with("--time-limit 1"), program, List.of());
+    assertThat(Runs.shrink(failing).orElseThrow().plan().decisions().keySet())
+        .anyMatch(name -> name.kind() == Decisions.Kind.SCHEDULER_VERSION);
   }
 
   @ParameterizedTest

@@ -105,7 +105,14 @@ public interface Decisions {
    * mark.
    */
   default long schedulerVersion() {
-    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> 2);
+    return schedulerVersion(2);
+  }
+
+  /**
+   * Returns a plan's scheduler version or, for a new run, the given one, which its plan records.
+   */
+  default long schedulerVersion(long current) {
+    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> current);
   }
 
   /** Returns random decisions. Each has its own generator, derived from its name. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -192,6 +193,12 @@ public record Plan(
   /** Returns whether the plan was recorded with the given version of the scheduler. */
   public boolean hasSchedulerVersion(long version) {
     return Long.valueOf(version).equals(decisions.get(SCHEDULER));
+  }
+
+  /** Returns a copy with the given decisions only. It keeps its scheduler version. */
+  public Plan withOnly(Set<DecisionName> kept) {
+    return deciding(
+        all -> all.keySet().removeIf(name -> !kept.contains(name) && !name.equals(SCHEDULER)));
   }
 
   public Plan without(Collection<DecisionName> some) {

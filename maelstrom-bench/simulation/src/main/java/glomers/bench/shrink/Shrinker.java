@@ -22,12 +22,12 @@ import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.WrongReplies;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -347,7 +347,7 @@ public final class Shrinker {
 
   /** Tries to remove all decisions at once, and then each group, such as all preemptions. */
   private void removeKindsOfDecisions() {
-    if (!attempts.accept(plan().withDecisions(new TreeMap<>()))
+    if (!attempts.accept(plan().withOnly(Set.of()))
         && !attempts.accept(Simplifications.withoutTiming(plan()))) {
       Simplifications.TIMING.forEach(kinds -> attempts.accept(plan().without(plan().named(kinds))));
     }
@@ -445,8 +445,8 @@ public final class Shrinker {
           (plan, kept) -> Simplifications.accessing(plan, operation, kept));
     }
     keepFewer(
-        plan -> List.copyOf(plan.decisions().keySet()),
-        (plan, kept) -> plan.deciding(all -> all.keySet().retainAll(new HashSet<>(kept))));
+        plan -> plan.named(EnumSet.complementOf(EnumSet.of(Kind.SCHEDULER_VERSION))),
+        (plan, kept) -> plan.withOnly(new HashSet<>(kept)));
   }
 
   /**

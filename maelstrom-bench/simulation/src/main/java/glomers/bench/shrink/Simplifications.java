@@ -60,8 +60,7 @@ final class Simplifications {
 
   /** Returns a plan without faults, in which every decision has its default. */
   static Plan undisturbed(Plan plan) {
-    return plan.withFaults(List.of())
-        .deciding(all -> all.keySet().removeIf(name -> name.kind() != Kind.SCHEDULER_VERSION));
+    return plan.withFaults(List.of()).withOnly(Set.of());
   }
 
   static Plan withoutIdleClients(Plan plan) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -113,9 +112,7 @@ final class Slices {
     }
     Plan calm =
         Simplifications.compressed(
-            Simplifications.withoutIdleClients(slice)
-                .withFaults(List.of())
-                .withDecisions(new TreeMap<>()));
+            Simplifications.withoutIdleClients(slice).withFaults(List.of()).withOnly(Set.of()));
     List<String> involved =
         Stream.concat(
                 calm.clients().values().stream(),

@@ -36,7 +36,7 @@ at_begin = []  # what a node has to do first
 
 _said = bytearray()
 _earlier_looks = 0
-_reports_polling = False
+_scheduler_version = 1
 _is_ending = False
 _address = os.environ.pop("LOCKSTEP")
 starts_here = os.getcwd() == os.path.realpath(os.path.dirname(_address) + "/../start")  # rather than where a script has gone
@@ -66,7 +66,7 @@ def refuse(what):
 
 def begin():
     """Stops the program where it first asks something of the world. From there it goes on in every node."""
-    global _channel, wall_offset, seed, number, keeps_files, folder, _reports_polling, wall_tick
+    global _channel, wall_offset, seed, number, keeps_files, folder, _scheduler_version, wall_tick
     if number:
         return
     _setitimer(_signal.ITIMER_PROF, 0)
@@ -80,7 +80,7 @@ def begin():
     faulthandler.register(_signal.SIGPROF, _channel, chain=True)
     words = _listen().decode().split(" ", 8)
     wall_offset, seed, number, keeps_files, folder = *map(int, words[:3]), words[3] == "true", words[8]
-    _reports_polling = words[4] == "true"
+    _scheduler_version = int(words[4])
     wall_tick = int(words[6])
     _setitimer(_signal.ITIMER_PROF, MAX_STEP_SECONDS)
     say(b"b", b"")
@@ -190,8 +190,9 @@ def due_in(seconds):
 
 
 def is_polling() -> bool:
-    """Returns whether the program has polled in vain and read the clock in this turn."""
-    return _reports_polling and 0 < polls < looks - _earlier_looks
+    """Returns whether the program has polled in vain in this turn, and has either read the clock or kept polling."""
+    reads_clock, spins = 0 < polls < looks - _earlier_looks, polls > 2
+    return reads_clock and _scheduler_version > 1 or spins and _scheduler_version > 2
 
 
 def wait(for_input, due):
