@@ -234,6 +234,48 @@ final class SourceLinesTest {
         .doesNotContain("# callback");
   }
 
+  @ParameterizedTest
+  @CsvSource({"sys.stdin, 1, true", "sys.stdin, 0, true", "sys.stdin.buffer.raw, 1, false"})
+  void a_line_that_stays_in_a_buffer_is_named_instead_of_a_handler(
+      String stdin, int timeoutSeconds, boolean isBuffered) throws IOException {
+    HostTools.assumeInstalled("python3");
+    // Both replies of the service arrive in one chunk. The node never replies to the echo.
+    String source =
+        """
+        import json, select, sys, time
+        stdin = %s
+        def send(dest, **body):
+            print(json.dumps({"src": message["dest"], "dest": dest, "body": body}), flush=True)
+        while True:
+            if select.select([stdin], [], [], %s)[0]:
+                message = json.loads(stdin.readline())
+                if message["body"]["type"] == "init":
+                    send(message["src"], type="init_ok", in_reply_to=message["body"]["msg_id"])
+                elif message["body"]["type"] == "echo":
+                    for key in 1, 2:
+                        send("lin-kv", type="read", key=key, msg_id=key)
+                    time.sleep(0.01)
+        """;
+    Path node =
+        Files.writeString(folder.resolve("node.py"), source.formatted(stdin, timeoutSeconds));
+
+    String screen =
+        BenchCli.run(
+                "test -w echo --simulate --seed 1 --node-count 1 --time-limit 1 --no-shrink --bin %s --store %s"
+                    .formatted(node, folder.resolve("store")))
+            .out();
+
+    if (isBuffered) {
+      assertThat(screen)
+          .contains("from lin-kv", "without parsing that line", "already in a buffer")
+          .doesNotContain("-->", "Every request needs a reply");
+    } else {
+      assertThat(screen)
+          .contains("sent no matching reply", "--> node.py")
+          .doesNotContain("without parsing");
+    }
+  }
+
   @Test
   void a_run_over_the_limit_quotes_its_busiest_line() throws IOException {
     String place = TestPrograms.lineWith("gossip", TestPrograms.find("handlers.go"));

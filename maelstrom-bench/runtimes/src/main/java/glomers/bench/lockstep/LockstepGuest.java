@@ -141,6 +141,7 @@ final class LockstepGuest extends StreamGuest {
         connect();
       }
       long now = world.nanoTime();
+      tasks.beginsTurn(now);
       channel.write(turn(now, world.wallClockNanos() - now, input.toByteArray()));
       boolean hasInput = input.size() > 0;
       input.reset();
@@ -192,6 +193,9 @@ final class LockstepGuest extends StreamGuest {
           long dueNanos = in.readLong();
           wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
           wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
+          if (wantsInput) {
+            tasks.waitsForInput();
+          }
           return "";
         }
         case 'c' -> answer(world.disk().onChange().number());
@@ -222,7 +226,7 @@ final class LockstepGuest extends StreamGuest {
   @Override
   protected void delivers(Packet packet) {
     if (recordsOrigins) {
-      tasks.delivers(packet);
+      tasks.delivers(packet, world.nanoTime());
     }
   }
 

@@ -41,6 +41,9 @@ final class TaskTracker {
   /** The message that a task has parsed. */
   private record Parse(long task, long messageId) {}
 
+  /** A worker may take this long to parse a line that a reader has queued. */
+  private static final long MAX_PARSE_DELAY_NANOS = 1_000_000_000;
+
   private final String node;
   private final OriginLog log;
   private final Map<Long, State> tasks = new HashMap<>();
@@ -49,6 +52,11 @@ final class TaskTracker {
   private final Map<Request, Parse> requestsOfTurn = new HashMap<>();
   private final Map<Long, Packet> firstInputsByHandler = new HashMap<>();
   private long handlerCount;
+
+  /** When each message was delivered that the node has not parsed yet, by ID. */
+  private final Map<Long, Long> unparsedSinceNanos = new HashMap<>();
+
+  private long turnNanos;
 
   /** The calls that belong to the next event with a stack. A library's calls have no file. */
   private final List<Frame> calls = new ArrayList<>();
@@ -66,9 +74,21 @@ final class TaskTracker {
     this.log = log;
   }
 
-  void delivers(Packet packet) {
+  void delivers(Packet packet, long nowNanos) {
+    unparsedSinceNanos.put(packet.id(), nowNanos);
     inputs.put(Long.toString(packet.id()), packet);
     requestsOfTurn.clear();
+  }
+
+  void beginsTurn(long nowNanos) {
+    turnNanos = nowNanos;
+  }
+
+  /** Records what the node has left unparsed, unless its JSON parser reports nothing at all. */
+  void waitsForInput() {
+    if (!firstInputsByHandler.isEmpty()) {
+      log.unparsed().addAll(unparsedSinceNanos.keySet());
+    }
   }
 
   /** Applies the payload of an {@code a} frame. */
@@ -97,6 +117,10 @@ final class TaskTracker {
   }
 
   private void parse(long task, Packet input) {
+    if (unparsedSinceNanos.remove(input.id()) instanceof Long sinceNanos
+        && turnNanos - sinceNanos < MAX_PARSE_DELAY_NANOS) {
+      log.unparsed().remove(input.id());
+    }
     JsonNode body = input.body();
     Long requester = handlersByOwnRequest.get(new Request(input.src(), body.path("in_reply_to")));
     long handler = requester == null ? ++handlerCount : requester;

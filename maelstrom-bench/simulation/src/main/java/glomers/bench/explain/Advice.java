@@ -151,6 +151,10 @@ public record Advice(String sentence, Section section) {
           advice(
               "Go's bufio.Scanner reads lines of at most 65,536 bytes by default, but a message may be longer.",
               Section.PROTOCOL);
+      case UNREAD_INPUT ->
+          advice(
+              "One read of STDIN can return several lines, and select or poll does not report the lines that are already in a buffer.",
+              Section.PROTOCOL);
       case NO_REPLY -> advice("Every request needs a reply or an error.", Section.ERRORS);
       case REFUSED_COMMIT ->
           advice(

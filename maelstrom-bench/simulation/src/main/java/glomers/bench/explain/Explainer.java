@@ -92,8 +92,10 @@ public final class Explainer {
   private static Optional<Explanation> hang(FailureQueries failed, Optional<Explanation> fact) {
     return UnansweredRequest.hung(failed)
         .map(hang ->
-            fact.filter(
-                    one -> one.topic() == Explanation.Topic.NO_REPLY || one.topic() == hang.topic())
+            fact.filter(one ->
+                    one.topic() == Explanation.Topic.NO_REPLY
+                        || one.topic() == Explanation.Topic.UNREAD_INPUT
+                        || one.topic() == hang.topic())
                 .orElse(hang));
   }
 

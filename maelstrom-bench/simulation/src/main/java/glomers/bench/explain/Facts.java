@@ -4,6 +4,7 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
@@ -26,7 +27,7 @@ final class Facts {
   /** Operations that a node can complete without any other node. */
   private static final Set<String> LOCAL_FUNCTIONS = Set.of("echo", "generate");
 
-  /** Contention alone does not keep a cas from succeeding for this long. */
+  /** Neither contention on a key nor a queue of input stalls a correct node for this long. */
   private static final long MIN_STUCK_NANOS = 1_000_000_000;
 
   private static final int KEY_DOES_NOT_EXIST = 20;
@@ -48,6 +49,7 @@ final class Facts {
         .or(() ->
             ProtocolErrors.rejection(run)
                 .filter(_ -> failed.isAboutAvailability() || failed.isAboutFinalState()))
+        .or(facts::unparsedInput)
         .or(facts::stuckCas)
         .or(() -> Onset.of(failed))
         .or(facts::refusedCommits)
@@ -86,6 +88,33 @@ final class Facts {
                     .limit(TraceSelector.MAX_REQUIRED_OPERATIONS)
                     .<Event>map(Event.Invoked::new)
                     .toList()));
+  }
+
+  /**
+   * Finds a message that a node left unparsed while it waited for more input. An exception or a
+   * blocked thread of that node says more.
+   */
+  private Optional<Explanation> unparsedInput() {
+    if (failed.isAborted() || !failed.isAboutAvailability() && !failed.isAboutFinalState()) {
+      return Optional.empty();
+    }
+    RunRecord record = run.record();
+    return run.messages()
+        .filter(one -> record.origins().unparsed().contains(one.traced().id()))
+        .filter(one -> one.arrivedNanos() + MIN_STUCK_NANOS <= run.endNanos())
+        .filter(one ->
+            !run.wasStopped(one.dest(), one.arrivedNanos(), one.arrivedNanos() + MIN_STUCK_NANOS))
+        .filter(one -> !record.finalState().exceptions().containsKey(one.dest()))
+        .filter(one ->
+            record.finalState().blockedThreads().getOrDefault(one.dest(), List.of()).isEmpty())
+        .findFirst()
+        .map(one ->
+            new Explanation(
+                Topic.UNREAD_INPUT,
+                format(
+                    "%s received %s, but waited for more input without parsing that line.",
+                    one.dest(), one.asReceived()),
+                List.of(one.event("left unread"))));
   }
 
   /** Finds a key on which a node's cas kept failing while its client waited. */

@@ -50,6 +50,9 @@ final class Snippets {
    */
   static List<Snippet> select(
       RecordQueries run, List<Explanation> explanations, List<Message> decisive) {
+    if (explanations.stream().anyMatch(one -> one.topic() == Explanation.Topic.UNREAD_INPUT)) {
+      return List.of(); // no line of the program has seen the message
+    }
     Snippets snippets = new Snippets(run);
     snippets.add(snippets.origins.of(OriginLog.REJECTED_LINE), "wrote the rejected line");
     snippets.addCrash();

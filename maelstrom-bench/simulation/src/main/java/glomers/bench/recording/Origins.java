@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -20,15 +21,18 @@ import java.util.stream.Stream;
  * @param byMessage the known origins, by message ID
  * @param handlers a line that the receiver of a message ran for it, by message ID
  * @param crashes the line of each node's first exception or exit, by node
+ * @param unparsed the IDs of the messages that a node left unparsed for at least a second or until
+ *     the end of the run, while it waited for more input
  * @param text the lines around every recorded frame, by file and line number
  */
 public record Origins(
     Map<Long, Origin> byMessage,
     Map<Long, Frame> handlers,
     Map<String, Frame> crashes,
+    Set<Long> unparsed,
     Map<String, Map<Integer, String>> text) {
 
-  public static final Origins NONE = new Origins(Map.of(), Map.of(), Map.of(), Map.of());
+  public static final Origins NONE = new Origins(Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
   /** The code that computes a message usually precedes the line that sends it. */
   private static final int LINES_BEFORE = 8;
@@ -60,7 +64,7 @@ public record Origins(
             .put(number, PlainText.line(JsonSummary.cut(line, MAX_LINE_CHARS)));
       }
     }
-    return new Origins(byMessage, Map.of(), Map.of(), text);
+    return new Origins(byMessage, Map.of(), Map.of(), Set.of(), text);
   }
 
   /** Copies a log's facts with their source text; see {@link #quoting(Map, Stream, Function)}. */
@@ -68,7 +72,7 @@ public record Origins(
       OriginLog log, Stream<Origin> others, Function<String, List<String>> reader) {
     Origin reached = Origin.UNKNOWN.at(List.copyOf(log.reached()));
     Origins sends = quoting(log.byMessage(), Stream.concat(others, Stream.of(reached)), reader);
-    return new Origins(sends.byMessage, log.handlers(), log.crashes(), sends.text);
+    return new Origins(sends.byMessage, log.handlers(), log.crashes(), log.unparsed(), sends.text);
   }
 
   /**

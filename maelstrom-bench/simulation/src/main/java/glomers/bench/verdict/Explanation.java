@@ -31,6 +31,7 @@ public record Explanation(
   public enum Topic {
     PROTOCOL,
     LONG_LINE,
+    UNREAD_INPUT,
     NO_REPLY,
     REFUSED_COMMIT,
     LOOP,

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -125,7 +126,8 @@ final class SummaryTest {
             .run();
     Origin call = Origin.UNKNOWN.at(List.of(new Origin.Frame("main.go", 38, "forward")));
     var origins =
-        new Origins(Map.of(run.messages().getFirst().id(), call), Map.of(), Map.of(), Map.of());
+        new Origins(
+            Map.of(run.messages().getFirst().id(), call), Map.of(), Map.of(), Set.of(), Map.of());
     BlockedThread caller = BlockedThread.at(call, BlockedThread.Reason.RPC_REPLY, true);
 
     assertThat(labelOfFirstMessage(run.withOrigins(origins, Map.of("n0", List.of(caller)))))
@@ -154,7 +156,7 @@ final class SummaryTest {
           reply.traced().id(),
           Origin.UNKNOWN.at(List.of(new Origin.Frame(reply.type() + ".go", 1, "handle"))));
     }
-    var origins = new Origins(senders, Map.of(), Map.of(), Map.of());
+    var origins = new Origins(senders, Map.of(), Map.of(), Set.of(), Map.of());
     return run.record().withOrigins(origins, Map.of());
   }
 

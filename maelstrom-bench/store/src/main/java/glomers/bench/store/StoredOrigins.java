@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -15,6 +17,7 @@ import java.util.TreeMap;
  *
  * @param handlers the index of the stack that has only the line of a message's handler, by message
  *     ID
+ * @param unparsed absent in the files of earlier releases
  * @param text the source text, by file and line number
  */
 record StoredOrigins(
@@ -22,6 +25,7 @@ record StoredOrigins(
     List<Sent> messages,
     Map<Long, Integer> handlers,
     Map<String, Frame> crashes,
+    Optional<Set<Long>> unparsed,
     Map<String, Map<Integer, String>> text) {
 
   /**
@@ -47,7 +51,12 @@ record StoredOrigins(
         .forEach((id, line) ->
             handlers.put(id, indexes.computeIfAbsent(List.of(line), _ -> indexes.size())));
     return new StoredOrigins(
-        List.copyOf(indexes.keySet()), messages, handlers, origins.crashes(), origins.text());
+        List.copyOf(indexes.keySet()),
+        messages,
+        handlers,
+        origins.crashes(),
+        Optional.of(origins.unparsed()),
+        origins.text());
   }
 
   Origins toOrigins() {
@@ -56,6 +65,6 @@ record StoredOrigins(
         byMessage.put(one.id, new Origin(stacks.get(one.stack), one.input, one.isAfterTimer)));
     Map<Long, Frame> lines = new TreeMap<>();
     handlers.forEach((id, stack) -> lines.put(id, stacks.get(stack).getFirst()));
-    return new Origins(byMessage, lines, crashes, text);
+    return new Origins(byMessage, lines, crashes, unparsed.orElse(Set.of()), text);
   }
 }

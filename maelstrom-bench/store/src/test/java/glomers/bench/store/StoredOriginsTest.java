@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,14 @@ final class StoredOriginsTest {
   }
 
   @Test
+  void the_origins_of_a_release_without_unparsed_messages_can_be_read() {
+    ObjectNode stored = (ObjectNode) Json.tree(StoredOrigins.of(Origins.NONE));
+    stored.remove("unparsed");
+
+    assertThat(Json.convert(stored, StoredOrigins.class).toOrigins()).isEqualTo(Origins.NONE);
+  }
+
+  @Test
   void handlers_and_crashes_are_stored_and_files_of_one_name_are_told_apart() {
     var handler = new Origin.Frame("/src/log/server.go", 3, "send");
     var crash = new Origin.Frame("/src/main/server.go", 1, "");
@@ -75,6 +84,7 @@ final class StoredOriginsTest {
             Map.of(),
             Map.of(7L, handler),
             Map.of("n1", crash),
+            Set.of(9L),
             Map.of(handler.file(), Map.of(3, "a"), crash.file(), Map.of(1, "b")));
 
     assertThat(Json.convert(Json.tree(StoredOrigins.of(origins)), StoredOrigins.class).toOrigins())

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Collects the origins of a run's messages. Confined to the event loop's thread. */
 public final class OriginLog {
@@ -27,6 +28,7 @@ public final class OriginLog {
   private final HandlerLines handlers = new HandlerLines();
   private final Set<Frame> reached = new HashSet<>();
   private final Map<String, Frame> crashes = new TreeMap<>();
+  private final Set<Long> unparsed = new TreeSet<>();
   private boolean areInputsReliable = true;
 
   public void add(long messageId, Origin origin) {
@@ -87,6 +89,13 @@ public final class OriginLog {
   /** Returns a line of each message's handler, by message ID. */
   public Map<Long, Frame> handlers() {
     return areInputsReliable ? handlers.byInput() : Map.of();
+  }
+
+  /**
+   * Returns the IDs of the messages that are unparsed while their receivers wait, to be updated.
+   */
+  public Set<Long> unparsed() {
+    return unparsed;
   }
 
   public Map<String, Frame> crashes() {
