@@ -62,13 +62,8 @@ public final class Runner {
      */
     default void overruled(RunAttempt attempt, Ruling ruling) {}
 
-    /**
-     * Returns the series with which to go on after {@link #finished}. Only the last of them may
-     * grow.
-     */
-    default List<Series> revise(List<Series> series) {
-      return series;
-    }
+    /** Receives the series before each call of {@link #finished}. The last of them may grow. */
+    default void planned(List<Series> series) {}
   }
 
   private final Policy policy;
@@ -89,7 +84,8 @@ public final class Runner {
   private final Map<ScheduledRun, RunAttempt> waiting = new ConcurrentHashMap<>();
 
   private Optional<RunAttempt> firstStricterFailure = Optional.empty();
-  private List<Series> all = List.of();
+  private volatile List<Series> all = List.of();
+  private SeedBudget seedBudget = new SeedBudget(_ -> false);
 
   /** The programs that have left their first runtime. */
   private final Map<Policy.Fallback, ProgramSource> nextRuntimes = new ConcurrentHashMap<>();
@@ -109,8 +105,15 @@ public final class Runner {
 
   /** Performs the runs of each series in turn, until the policy stops them. */
   public static CombinedResult run(List<Series> series, Policy policy, Listener listener) {
+    return run(series, new SeedBudget(_ -> false), policy, listener);
+  }
+
+  /** Performs the runs of each series in turn, and as many more of the last as a budget allows. */
+  public static CombinedResult run(
+      List<Series> series, SeedBudget budget, Policy policy, Listener listener) {
     Runner runner = new Runner(policy, listener);
     runner.all = series;
+    runner.seedBudget = budget;
     return runner.decideAll(runner::start);
   }
 
@@ -183,8 +186,9 @@ public final class Runner {
     if (firstStricterFailure.isEmpty() && run.breaksOnlyStricterRules()) {
       firstStricterFailure = Optional.of(run);
     }
+    all = seedBudget.revise(all, run);
+    listener.planned(all);
     listener.finished(run);
-    all = listener.revise(all);
     isStopped = policy.stop().test(run, tally);
   }
 
@@ -341,16 +345,20 @@ public final class Runner {
       return () -> performShared(scheduled, repetition);
     }
     if (allowedRuntimes(scheduled) != AllowedRuntimes.ALL) {
-      return () -> scheduled.perform(repetition, policy.detail(), listener.observe(scheduled));
+      return () -> scheduled.perform(repetition, policy.detail(), observer(scheduled));
     }
     Policy.Fallback fallback = policy.fallback().apply(scheduled.series()).orElseThrow();
     Supplier<RunAttempt> run =
         () ->
             scheduled.performWithin(
-                fallback.maxWork(scheduled.spec()), policy.detail(), listener.observe(scheduled));
+                fallback.maxWork(scheduled.spec()), policy.detail(), observer(scheduled));
     return () ->
         TimeGuard.perform(scheduled, run, policy.limitClock(), fallback::guardSeconds, () -> false)
             .orElseThrow();
+  }
+
+  private RunObserver observer(ScheduledRun scheduled) {
+    return seedBudget.observe(all, scheduled, listener.observe(scheduled));
   }
 
   /**

@@ -3,6 +3,8 @@ package glomers.bench.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.run.RunSpec;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,9 +17,30 @@ final class SeedBudgetTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"2, true, 10", "2, false, 1", "1, true, 1"})
+  void a_cheap_series_of_several_nodes_gets_more_seeds_if_allowed(
+      int nodes, boolean isAllowed, int seeds) {
+    RunSpec test =
+        BuggyNodes.test(
+            "echo",
+            nodes,
+            "--time-limit 1",
+            node -> node.on("echo", echo -> echo.reply("echo", echo.get("echo"))));
+
+    CombinedResult result =
+        Runner.run(
+            List.of(Series.ofSeeds("", test, 1, Limits.NONE)),
+            new SeedBudget(_ -> isAllowed),
+            Policy.CHECK,
+            Runner.Listener.NONE);
+
+    assertThat(result.tally().valid()).isEqualTo(seeds);
+  }
+
+  @ParameterizedTest
   @CsvSource({"1000, 10", "1, 1"})
   void timers_count_as_work(int periodMillis, int seeds) {
-    var budget = new SeedBudget();
+    var budget = new SeedBudget(_ -> true);
 
     BuggyNodes.test(
             "echo",

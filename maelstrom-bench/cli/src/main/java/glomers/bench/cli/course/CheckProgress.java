@@ -11,22 +11,17 @@ import glomers.bench.runner.Ruling;
 import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.ScheduledRun;
-import glomers.bench.runner.SeedBudget;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Listens to the runs of a check: prints their progress, gives a cheap scenario more seeds, and
- * keeps what its outcome needs.
- */
+/** Listens to the runs of a check: prints their progress, and keeps what its outcome needs. */
 final class CheckProgress implements Runner.Listener, AutoCloseable {
 
   /** A node has stopped answering if this many of its last operations timed out. */
@@ -36,11 +31,10 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   private final Terminal terminal;
   private final boolean printsStages;
 
-  private final SeedBudget seedBudget = new SeedBudget();
   private RunAttempt last;
   private RunMetrics metrics = RunMetrics.NONE;
 
-  private volatile List<Series> stages;
+  private List<Series> stages;
   private StageProgress progress;
   private int stageIndex;
   private int validInStage;
@@ -76,26 +70,13 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
 
   @Override
   public RunObserver observe(ScheduledRun scheduled) {
-    RunObserver printer =
-        new LogPrinter(
-            terminal, solution.flags(), "seed " + scheduled.spec().options().seed() + ": ");
-    return isFirstOfLastStage(scheduled) ? printer.and(seedBudget) : printer;
-  }
-
-  private boolean isFirstOfLastStage(ScheduledRun scheduled) {
-    return scheduled.index() == 0 && scheduled.series() == stages.getLast();
+    return new LogPrinter(
+        terminal, solution.flags(), "seed " + scheduled.spec().options().seed() + ": ");
   }
 
   @Override
-  public List<Series> revise(List<Series> series) {
-    return stages;
-  }
-
-  private void addSeeds() {
-    List<Series> revised = new ArrayList<>(stages);
-    Series scenario = revised.removeLast();
-    revised.add(scenario.withSize(Math.max(scenario.size(), seedBudget.seeds())));
-    stages = revised;
+  public void planned(List<Series> series) {
+    stages = series;
   }
 
   @Override
@@ -110,11 +91,6 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   public void finished(RunAttempt run) {
     last = run;
     hasEndedUnavailable |= run.run().filter(CheckProgress::endsUnavailable).isPresent();
-    if (isFirstOfLastStage(run.scheduled())
-        && !run.preventsPass()
-        && solution.allowsMoreSeeds(run.scheduled().spec())) {
-      addSeeds();
-    }
     Series stage = stages.get(stageIndex);
     if (!stage.isExploratory()
         && (run.scheduled().index() == 0

@@ -86,7 +86,7 @@ final class SolutionCheck {
         Policy.CHECK.shrinkingFor(solution.flags()::shrinkSeconds).timedBy(session.limitClock());
     try (var _ = progress.follow(stages);
         var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      return Runner.run(stages, policy.fallingBackTo(solution.runtimes()), progress);
+      return Runner.run(stages, solution.seedBudget(), policy.fallingBackTo(solution.runtimes()), progress);
     }
   }
 
