@@ -34,8 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Simulated nodes start 2 µs apart, so that they read different times.
  *
  * <p>Maelstrom's setup requests reach the nodes of a large cluster at different times, so a peer's
- * gossip can overtake {@code topology}. A run with a recovery deadline, such as a quick run, has
- * that order too. Other runs measure latencies, and their nodes receive these requests together.
+ * gossip can overtake {@code topology}. A run has that order if it {@link RunSpec#hasLateSetup}.
  */
 final class Cluster {
 
@@ -45,12 +44,6 @@ final class Cluster {
 
   /** Processes never start in the same microsecond, and programs seed their RNGs with that time. */
   private static final long STAGGER_NANOS = 2_000;
-
-  /**
-   * The size of the cluster in 3d and 3e. In the course's smaller ones, Maelstrom sets all nodes up
-   * together.
-   */
-  private static final int MIN_LARGE_CLUSTER = 25;
 
   /**
    * On Maelstrom, a node can wait this long between its {@code init} and the first node's setup.
@@ -146,14 +139,11 @@ final class Cluster {
   }
 
   /**
-   * Sends the workload's setup requests. In a large cluster, they may follow a pause, and about
-   * half of them lag.
+   * Sends the workload's setup requests. In a late setup, they follow a pause, and about half of
+   * them lag.
    */
   private void setUp(Runnable onSetUp) {
-    boolean isUneven =
-        nodes.size() >= MIN_LARGE_CLUSTER
-            && !setupCalls.isEmpty()
-            && run.options.load().recoveryDeadlineSeconds().isPresent();
+    boolean isUneven = run.spec.hasLateSetup() && !setupCalls.isEmpty();
     Decisions.Draw pause = random -> isUneven ? random.nextLong(MAX_SETUP_PAUSE_NANOS) : 0;
     Decisions.Draw lag = random -> isUneven ? random.nextLong(2) * SETUP_LAG_NANOS : 0;
     long pauseNanos = run.decisions.about(Decisions.ALL_NODES).decide(Kind.START, 1, 0, 0, pause);

@@ -20,27 +20,37 @@ import java.util.Optional;
  * @param program the program under test
  * @param arguments the nodes' command line
  * @param plan the plan to follow; if empty, decisions are sampled from the options' seed
+ * @param hasLateSetup whether delays are sampled for setup requests such as {@code topology}. No
+ *     option asks for them, so only its plan reproduces such a run from the command line
  */
 public record RunSpec(
-    TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {
+    TestOptions options,
+    ProgramSource program,
+    List<String> arguments,
+    Optional<Plan> plan,
+    boolean hasLateSetup) {
 
   /** Specifies a run whose decisions are random. */
   public RunSpec(TestOptions options, ProgramSource program, List<String> arguments) {
-    this(options, program, arguments, Optional.empty());
+    this(options, program, arguments, Optional.empty(), false);
   }
 
   /** Specifies a run that follows a plan. */
   public static RunSpec of(Plan plan, ProgramSource program) {
-    return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan));
+    return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan), false);
   }
 
   public RunSpec withSeed(long seed) {
-    return new RunSpec(options.withSeed(seed), program, arguments);
+    return new RunSpec(options.withSeed(seed), program, arguments, Optional.empty(), hasLateSetup);
+  }
+
+  public RunSpec withLateSetup() {
+    return new RunSpec(options, program, arguments, plan, true);
   }
 
   /** Returns a copy that executes identically but has different checks. */
   public RunSpec demanding(Demands demands) {
-    return new RunSpec(options.withDemands(demands), program, arguments, plan);
+    return new RunSpec(options.withDemands(demands), program, arguments, plan, hasLateSetup);
   }
 
   /** Returns whether both specs produce the same run, and differ at most in their checks. */
@@ -50,7 +60,7 @@ public record RunSpec(
   }
 
   public RunSpec withProgram(ProgramSource other) {
-    return new RunSpec(options, other, arguments, plan);
+    return new RunSpec(options, other, arguments, plan, hasLateSetup);
   }
 
   /** Returns a copy with freshly loaded classes, as after a restart of the bench. */

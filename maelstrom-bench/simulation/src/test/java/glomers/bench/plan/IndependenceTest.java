@@ -28,7 +28,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
@@ -96,10 +95,7 @@ final class IndependenceTest {
 
   private static List<TracedMessage> messages(Plan plan) {
     MessageJournal journal = new MessageJournal();
-    RunRecord run =
-        new RunSpec(
-                plan.options(), ProgramSource.of(CHATTERBOX), plan.arguments(), Optional.of(plan))
-            .run(RunObserver.NONE, journal);
+    RunRecord run = RunSpec.of(plan, ProgramSource.of(CHATTERBOX)).run(RunObserver.NONE, journal);
     return journal.messages(run.timing().beganNanos());
   }
 

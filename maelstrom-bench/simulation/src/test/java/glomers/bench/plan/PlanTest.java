@@ -30,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -74,9 +73,7 @@ final class PlanTest {
   }
 
   private static RunRecord replayed(Plan plan, NodeProgram<?, ?> program) {
-    return new RunSpec(
-            plan.options(), ProgramSource.of(program), plan.arguments(), Optional.of(plan))
-        .run(RunObserver.NONE);
+    return RunSpec.of(plan, ProgramSource.of(program)).run(RunObserver.NONE);
   }
 
   /** Returns the {@code init} and {@code topology} requests that the nodes receive. */
@@ -91,12 +88,7 @@ final class PlanTest {
             requests.add(json);
           }
         };
-    new RunSpec(
-            plan.options(),
-            ProgramSource.of(BroadcastFixtures.values()[0]),
-            plan.arguments(),
-            Optional.of(plan))
-        .run(observer::saw);
+    RunSpec.of(plan, ProgramSource.of(BroadcastFixtures.values()[0])).run(observer::saw);
     return requests;
   }
 

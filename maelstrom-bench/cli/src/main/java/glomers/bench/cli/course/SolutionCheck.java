@@ -10,6 +10,7 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
+import glomers.bench.course.LateTopology;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
@@ -86,7 +87,8 @@ final class SolutionCheck {
         Policy.CHECK.shrinkingFor(solution.flags()::shrinkSeconds).timedBy(session.limitClock());
     try (var _ = progress.follow(stages);
         var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      return Runner.run(stages, solution.seedBudget(), policy.fallingBackTo(solution.runtimes()), progress);
+      return Runner.run(
+          stages, solution.seedBudget(), policy.fallingBackTo(solution.runtimes()), progress);
     }
   }
 
@@ -137,7 +139,7 @@ final class SolutionCheck {
           TestFlags.resolve(solution.challenge().raceRun(solution.given()), true)
               .withSeed(last.options().seed());
       RaceCheck.perform(
-              new RunSpec(options, last.program(), last.arguments()),
+              LateTopology.ifLarge(new RunSpec(options, last.program(), last.arguments())),
               solution.runtimes().launcher(last.program()),
               solution.choice().program().withRaceDetector(builder),
               terminal,
