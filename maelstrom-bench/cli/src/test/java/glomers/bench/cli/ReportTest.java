@@ -104,7 +104,7 @@ final class ReportTest {
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
         .containsOnlyOnce("VALID")
-        .contains("passes the checkers, but exceeds its limits")
+        .contains(": the run passes the checkers, but exceeds its limits")
         .containsOnlyOnce("messages per operation below 1,000: kept")
         .containsOnlyOnce("stable latency, maximum below 0.5 ms: MISSED");
 
@@ -201,7 +201,8 @@ final class ReportTest {
             "Messages per operation below 1,000 true",
             "Stable latency, maximum below 0.001 ms false");
     assertThat(Files.readString(run.resolve("index.html")))
-        .contains("Invalid, because it exceeds its limits: stable latency, maximum is ");
+        .contains(
+            "Invalid: the run passes the checkers, but exceeds its limits (stable latency, maximum ");
   }
 
   @Test

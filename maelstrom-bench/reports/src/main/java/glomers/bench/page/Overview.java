@@ -5,6 +5,8 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.json.Json;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Ruling;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunSetup;
 import glomers.bench.store.StoredRun;
@@ -12,6 +14,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.OutcomeCounts;
+import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -23,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -67,7 +69,7 @@ public record Overview(
         setup.program().orElse(title),
         setup.program().isPresent() ? title + conditions : "",
         harness(run),
-        PlainText.cut(sentence(run, outcomes, metrics), MAX_SENTENCE_CHARS),
+        PlainText.cut(sentence(run, outcomes), MAX_SENTENCE_CHARS),
         isValid ? CheckedProperties.sentence(run) : "",
         metrics);
   }
@@ -98,15 +100,19 @@ public record Overview(
         + time;
   }
 
-  private static String sentence(StoredRun run, OutcomeCounts outcomes, List<Metric.Row> metrics) {
+  private static String sentence(StoredRun run, OutcomeCounts outcomes) throws IOException {
     JsonNode verdicts = run.results().path("verdicts");
     Validity ours = constant(Validity.class, verdicts.path("all").asString());
     Validity maelstroms = constant(Validity.class, verdicts.path("maelstrom").asString());
     Validity verdict = StoredRun.validity(run.results());
-    boolean isOverLimit =
-        verdict == Validity.VALID && !metrics.stream().allMatch(Metric.Row::isKept);
-    if (ours == Validity.VALID || isOverLimit) {
-      return withoutAnomalies(outcomes, metrics);
+    Limits limits = run.folder().limits();
+    RunMetrics metrics = StoredRun.metrics(run.results());
+    if (Ruling.isOverLimit(verdict, metrics, limits)) {
+      return format(
+          "Invalid: %s (%s).", Ruling.describeOverLimit("the run"), limits.describeMissed(metrics));
+    }
+    if (ours == Validity.VALID) {
+      return withoutAnomalies(outcomes, limits);
     }
     RuleSet deciding = verdict == ours ? RuleSet.ALL : RuleSet.MAELSTROM;
     String words = inSentenceCase(RunVerdict.words(deciding, ours, maelstroms));
@@ -150,20 +156,8 @@ public record Overview(
         .replaceAll(word -> word.group().toLowerCase(Locale.ROOT));
   }
 
-  private static String withoutAnomalies(OutcomeCounts outcomes, List<Metric.Row> metrics) {
-    String missed =
-        metrics.stream()
-            .filter(figure -> !figure.isKept())
-            .map(figure ->
-                format(
-                    "%s is %s, limit %s",
-                    figure.name().toLowerCase(Locale.ROOT), figure.value(), figure.limit()))
-            .collect(Collectors.joining("; "));
-    if (!missed.isEmpty()) {
-      return "Invalid, because it exceeds its limits: " + missed + ".";
-    }
-    boolean hasLimits = metrics.stream().anyMatch(figure -> !figure.limit().isEmpty());
-    String verdict = hasLimits ? "Valid and within all limits" : "Valid";
+  private static String withoutAnomalies(OutcomeCounts outcomes, Limits limits) {
+    String verdict = limits.equals(Limits.NONE) ? "Valid" : "Valid and within all limits";
     if (outcomes.failed() + outcomes.unknown() > 0) {
       return verdict + ". " + outcomes.describe() + ".";
     }

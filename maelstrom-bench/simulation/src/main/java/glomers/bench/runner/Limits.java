@@ -81,7 +81,7 @@ public record Limits(
                 metric.title(),
                 value.isPresent() ? metric.text(value) : Metric.Row.NOT_MEASURED,
                 limit.isPresent() ? "below " + grouped(limit.getAsDouble()) + metric.unit() : "",
-                limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
+                isKept(value, limit),
                 metric.meaning()));
       }
     }
@@ -94,7 +94,21 @@ public record Limits(
   }
 
   public boolean areKept(RunMetrics metrics) {
-    return compare(metrics).stream().allMatch(Metric.Row::isKept);
+    return missed(metrics).isEmpty();
+  }
+
+  public List<Metric.Row> missed(RunMetrics metrics) {
+    return rows(metrics).stream().filter(row -> !row.isKept()).toList();
+  }
+
+  /** Lists the metrics that missed their limits, each with its value and its limit. */
+  public String describeMissed(RunMetrics metrics) {
+    return PlainText.join(missed(metrics).stream().map(Metric.Row::words), "; ");
+  }
+
+  /** Returns whether a value keeps a limit. An absent limit is always kept. */
+  public static boolean isKept(OptionalDouble value, OptionalDouble limit) {
+    return limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble();
   }
 
   /**

@@ -97,7 +97,17 @@ public sealed interface Ruling {
 
   /** Returns the verdict of an accepted or stored run. A valid run fails if it exceeds a limit. */
   static Validity validityUnderLimits(Validity ofCheckers, RunMetrics metrics, Limits limits) {
-    return ofCheckers == Validity.VALID && !limits.areKept(metrics) ? Validity.INVALID : ofCheckers;
+    return isOverLimit(ofCheckers, metrics, limits) ? Validity.INVALID : ofCheckers;
+  }
+
+  /** Returns whether a run fails only because of its metrics. */
+  static boolean isOverLimit(Validity ofCheckers, RunMetrics metrics, Limits limits) {
+    return ofCheckers == Validity.VALID && !limits.areKept(metrics);
+  }
+
+  /** Words the verdict of such a run for a subject, such as "the run" or "3d". */
+  static String describeOverLimit(String subject) {
+    return subject + " passes the checkers, but exceeds its limits";
   }
 
   private static Ruling afterVerdict(List<RunAttempt> earlier, RunAttempt latest) {

@@ -11,7 +11,6 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
 import glomers.bench.swarm.FaultCoverage;
-import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import java.util.List;
@@ -181,11 +180,7 @@ public record RunAttempt(
   String finding() {
     return !isOverLimit()
         ? summary.reason().lines().findFirst().orElse("no anomaly")
-        : PlainText.join(
-            scheduled.series().limits().compare(summary.metrics()).stream()
-                .filter(row -> !row.isKept())
-                .map(row -> format("%s: %s, limit %s", row.name(), row.value(), row.limit())),
-            "; ");
+        : scheduled.series().limits().describeMissed(summary.metrics());
   }
 
   /** Describes the attempt's seed, its load and its result, in one line. */

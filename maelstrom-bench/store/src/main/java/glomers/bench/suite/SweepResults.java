@@ -8,7 +8,6 @@ import glomers.bench.runner.Tally;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Diagnostic;
-import glomers.bench.verdict.Metric;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -204,14 +203,7 @@ public final class SweepResults {
         line.test().name(),
         count == 1 ? "seed " : PlainText.format("%,d seeds, first seed ", count),
         first.seed(),
-        isOverLimit ? missedLimits(line) : first.reason());
-  }
-
-  private static String missedLimits(SeedLine seed) {
-    return seed.test().limits().compare(seed.outcome().metrics()).stream()
-        .filter(row -> !row.isKept())
-        .map(Metric.Row::words)
-        .collect(Collectors.joining(", "));
+        isOverLimit ? line.test().limits().describeMissed(first.metrics()) : first.reason());
   }
 
   /** Returns whether each seed has its own configuration. */

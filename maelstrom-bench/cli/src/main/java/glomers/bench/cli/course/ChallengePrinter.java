@@ -220,9 +220,10 @@ final class ChallengePrinter {
     if (limit.isEmpty()) {
       return " (no limit; ours " + ours + ")";
     }
-    boolean isKept = value.isPresent() && value.getAsDouble() < limit.getAsDouble();
     return format(
         " (%s %s; ours %s)",
-        isKept ? "limit" : "OVER the limit of", Limits.grouped(limit.getAsDouble()), ours);
+        Limits.isKept(value, limit) ? "limit" : "OVER the limit of",
+        Limits.grouped(limit.getAsDouble()),
+        ours);
   }
 }

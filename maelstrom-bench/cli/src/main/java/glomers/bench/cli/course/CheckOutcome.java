@@ -5,6 +5,7 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
+import glomers.bench.runner.Ruling;
 import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.ScheduledRun;
@@ -69,7 +70,7 @@ record CheckOutcome(
       return id + " exceeds the course's limit on messages";
     }
     if (isOverLimit()) {
-      return id + " passes the checkers, but exceeds the course's limits";
+      return Ruling.describeOverLimit(id);
     }
     String where =
         lastSpec().plan().isPresent()

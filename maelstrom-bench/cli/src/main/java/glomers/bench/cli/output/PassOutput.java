@@ -45,7 +45,8 @@ public record PassOutput(Terminal terminal, Limits limits) {
           validity.word(terminal.hasColor())
               + "  "
               + report.title()
-              + " passes the checkers, but exceeds its limits");
+              + ": "
+              + Ruling.describeOverLimit("the run"));
     }
 
     StoredRun stored = report.preview(new RunFolder(folder));

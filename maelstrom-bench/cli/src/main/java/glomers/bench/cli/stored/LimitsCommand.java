@@ -51,15 +51,14 @@ public final class LimitsCommand extends Subcommand {
     try {
       RunMetrics metrics = StoredRun.metrics(folder);
       limits.compare(metrics).forEach(line -> print(line.toString()));
+      Validity ofCheckers = metrics.isValid() ? Validity.VALID : Validity.INVALID;
       if (!metrics.isValid()) {
         print("The run is not valid.");
-      } else if (!limits.areKept(metrics)) {
-        print("INVALID  The run passes the checkers, but exceeds its limits.");
+      } else if (Ruling.isOverLimit(ofCheckers, metrics, limits)) {
+        print("INVALID  " + Ruling.describeOverLimit("The run") + ".");
       }
       review(folder, limits).ifPresent(this::print);
-      return Ruling.validityUnderLimits(
-              metrics.isValid() ? Validity.VALID : Validity.INVALID, metrics, limits)
-          .exitStatus();
+      return Ruling.validityUnderLimits(ofCheckers, metrics, limits).exitStatus();
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
     }
