@@ -1,6 +1,5 @@
 package glomers.web;
 
-import glomers.bench.json.JsonSummary;
 import glomers.bench.text.PlainText;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -15,7 +14,7 @@ final class LastLines {
   private int omittedCount;
 
   void add(String line) {
-    lines.add(JsonSummary.cut(line, MAX_LINE_CHARS));
+    lines.add(PlainText.cut(line, MAX_LINE_CHARS));
     if (lines.size() > MAX_LINES) {
       lines.remove();
       omittedCount++;

@@ -24,7 +24,7 @@ public final class Excerpt {
   /** Formats a value like {@link #of}, but keeps the elements of a list around an index. */
   public static String around(JsonNode value, int index) {
     if (!value.isArray()) {
-      return JsonSummary.cut(value.toString(), MAX_CHARS);
+      return PlainText.cut(value.toString(), MAX_CHARS);
     }
     int first = Math.max(0, Math.min(index - ELEMENTS_BEFORE, value.size() - MAX_ELEMENTS));
     String elements =
@@ -59,7 +59,7 @@ public final class Excerpt {
     if (Character.isLowSurrogate(text.charAt(first))) {
       first--;
     }
-    return JsonSummary.cut((first > 0 ? "…" : "") + text.substring(first), MAX_CHARS);
+    return PlainText.cut((first > 0 ? "…" : "") + text.substring(first), MAX_CHARS);
   }
 
   /** Returns the length of the common prefix of two lists. */

@@ -1,5 +1,6 @@
 package glomers.bench.json;
 
+import glomers.bench.text.PlainText;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,11 +80,6 @@ public final class JsonSummary {
   }
 
   public static String cut(String text) {
-    return cut(text, MAX_CHARS);
-  }
-
-  /** Truncates a string to the given length, which includes the ellipsis. */
-  public static String cut(String text, int maxChars) {
-    return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
+    return PlainText.cut(text, MAX_CHARS);
   }
 }

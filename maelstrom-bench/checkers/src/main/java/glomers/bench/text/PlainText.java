@@ -124,12 +124,13 @@ public final class PlainText {
     return format("%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
-  /** Truncates a string that is too long, and marks the truncation. */
+  /** Truncates a string to a length that includes the ellipsis, and splits no surrogate pair. */
   public static String cut(String text, int maxChars) {
     if (text.length() <= maxChars) {
       return text;
     }
-    boolean isHalf = Character.isHighSurrogate(text.charAt(maxChars - 1));
-    return text.substring(0, isHalf ? maxChars - 1 : maxChars) + "…";
+    int end = maxChars - 1;
+    return text.substring(0, end > 0 && Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end)
+        + "…";
   }
 }

@@ -32,4 +32,12 @@ final class PlainTextTest {
     assertThat(PlainText.line("from Windows\r")).isEqualTo("from Windows");
     assertThat(PlainText.lines("two\r\nlines\u001b\n")).isEqualTo("two\nlines␛\n");
   }
+
+  @Test
+  void a_truncated_string_fits_its_limit_and_keeps_surrogate_pairs_whole() {
+    assertThat(PlainText.cut("abcd", 4)).isEqualTo("abcd");
+    assertThat(PlainText.cut("abcde", 4)).isEqualTo("abc…");
+    assertThat(PlainText.cut("ab😀cd", 4)).isEqualTo("ab…");
+    assertThat(PlainText.cut("ab😀cd", 5)).isEqualTo("ab😀…");
+  }
 }

@@ -2,7 +2,7 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
@@ -205,6 +205,6 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
   }
 
   private static String text(Optional<JsonNode> value) {
-    return value.map(json -> JsonSummary.cut(json.toString(), MAX_VALUE_CHARS)).orElse("no value");
+    return value.map(json -> PlainText.cut(json.toString(), MAX_VALUE_CHARS)).orElse("no value");
   }
 }

@@ -4,11 +4,11 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.log.ExceptionFinder;
 import glomers.bench.node.log.LogLine;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import java.util.Comparator;
@@ -148,7 +148,7 @@ final class LogExcerpt {
     LogLine line = group.shown();
     return format(
             "  %9s  %s  %s",
-            Trace.time(line.timeNanos()), line.node(), JsonSummary.cut(line.text(), MAX_LINE_CHARS))
+            Trace.time(line.timeNanos()), line.node(), PlainText.cut(line.text(), MAX_LINE_CHARS))
         + (group.count == 1 ? "" : format("  (%,d similar lines)", group.count));
   }
 

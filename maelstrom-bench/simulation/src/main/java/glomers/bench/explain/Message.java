@@ -6,6 +6,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import java.util.Optional;
@@ -133,7 +134,7 @@ final class Message {
 
   /** Returns the word that precedes "message" in a sentence about this message's type. */
   String typeName() {
-    return type.isEmpty() ? "untyped" : JsonSummary.cut(type, MAX_TEXT_CHARS);
+    return type.isEmpty() ? "untyped" : PlainText.cut(type, MAX_TEXT_CHARS);
   }
 
   String id() {
@@ -212,8 +213,8 @@ final class Message {
   /** Quotes the body as a trace shows it, or as JSON if it has no type. */
   String text() {
     return type.isEmpty()
-        ? JsonSummary.cut(payload().toString(), MAX_TEXT_CHARS)
-        : "“" + JsonSummary.cut(MessageText.of(body(), _ -> false), MAX_TEXT_CHARS) + "”";
+        ? PlainText.cut(payload().toString(), MAX_TEXT_CHARS)
+        : "“" + PlainText.cut(MessageText.of(body(), _ -> false), MAX_TEXT_CHARS) + "”";
   }
 
   /** Returns whether this message has more than a type, unlike an acknowledgement or a read. */

@@ -7,6 +7,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -163,7 +164,7 @@ final class MessageTable {
         outcome(
             reply.type().isEmpty()
                 ? "replies without a type"
-                : JsonSummary.cut(reply.type(), MAX_TYPE_CHARS),
+                : PlainText.cut(reply.type(), MAX_TYPE_CHARS),
             false,
             request);
       }
@@ -197,7 +198,7 @@ final class MessageTable {
 
     String type() {
       String type =
-          first.type().isEmpty() ? "(no type)" : JsonSummary.cut(first.type(), MAX_TYPE_CHARS);
+          first.type().isEmpty() ? "(no type)" : PlainText.cut(first.type(), MAX_TYPE_CHARS);
       return first.isReply() ? type + " (a reply)" : type;
     }
 
@@ -242,7 +243,7 @@ final class MessageTable {
       String detail =
           errorText.isEmpty()
               ? ""
-              : (hasOtherErrorTexts ? "first: " : "") + JsonSummary.cut(errorText, MAX_ERROR_CHARS);
+              : (hasOtherErrorTexts ? "first: " : "") + PlainText.cut(errorText, MAX_ERROR_CHARS);
       return format("%,d %s", count, name)
           + (who.isEmpty() ? "" : " at " + who)
           + (detail.isEmpty() ? "" : " (" + detail + ")");

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public final class MessageText {
     String type = JsonSummary.type(body);
     if (type.equals("error")) {
       String text = body.has("text") ? ": " + JsonSummary.bare(body.path("text")) : "";
-      return JsonSummary.cut("error " + body.path("code") + text, MAX_ERROR_CHARS);
+      return PlainText.cut("error " + body.path("code") + text, MAX_ERROR_CHARS);
     }
     List<Map.Entry<String, JsonNode>> fields =
         body.properties().stream().filter(field -> !OMITTED.contains(field.getKey())).toList();
@@ -62,7 +63,7 @@ public final class MessageText {
                 .limit(MAX_FIELDS)
                 .map(text::field)
                 .collect(joining(" ", "", fields.size() > MAX_FIELDS ? " …" : ""));
-    return JsonSummary.cut((type + " " + content).strip(), MAX_CHARS);
+    return PlainText.cut((type + " " + content).strip(), MAX_CHARS);
   }
 
   private String field(Map.Entry<String, JsonNode> field) {

@@ -131,7 +131,7 @@ final class OperationText {
     if (operation.isOk()) {
       return answer;
     }
-    String error = ", " + JsonSummary.cut(operation.error(), MAX_ERROR_CHARS);
+    String error = ", " + PlainText.cut(operation.error(), MAX_ERROR_CHARS);
     if (HistoryWriter.hasFailedInLaterRequest(operation)) {
       return error; // it names the request that failed, which is not the operation's first
     }

@@ -2,7 +2,6 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.json.JsonSummary;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.recording.Origins;
 import glomers.bench.text.PlainText;
@@ -64,7 +63,7 @@ public record Snippet(String place, int line, String label, SortedMap<Integer, S
           PlainText.line(
               format(
                   "  %s %4d | %s",
-                  marker, number, JsonSummary.cut(text.get(number).substring(indent), MAX_CHARS))));
+                  marker, number, PlainText.cut(text.get(number).substring(indent), MAX_CHARS))));
     }
     return lines;
   }

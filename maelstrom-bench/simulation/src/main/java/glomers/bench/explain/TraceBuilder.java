@@ -15,6 +15,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import java.util.ArrayList;
@@ -239,7 +240,7 @@ final class TraceBuilder {
         switch (traced.fate()) {
           case DELIVERED ->
               run.rejectionOf(message)
-                  .map(reason -> "rejected: " + JsonSummary.cut(reason, MAX_REASON_CHARS))
+                  .map(reason -> "rejected: " + PlainText.cut(reason, MAX_REASON_CHARS))
                   .orElse("");
           case LOST -> "lost";
           case CUT -> "dropped by partition";

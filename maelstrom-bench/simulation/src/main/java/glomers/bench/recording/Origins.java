@@ -1,6 +1,5 @@
 package glomers.bench.recording;
 
-import glomers.bench.json.JsonSummary;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.Origin.Frame;
 import glomers.bench.node.origin.OriginLog;
@@ -61,7 +60,7 @@ public record Origins(
       for (int number = Math.max(1, frame.line() - LINES_BEFORE); number <= last; number++) {
         String line = lines.get(number - 1).replace("\t", "    ").stripTrailing();
         text.computeIfAbsent(frame.file(), _ -> new TreeMap<>())
-            .put(number, PlainText.line(JsonSummary.cut(line, MAX_LINE_CHARS)));
+            .put(number, PlainText.line(PlainText.cut(line, MAX_LINE_CHARS)));
       }
     }
     return new Origins(byMessage, Map.of(), Map.of(), Set.of(), text);

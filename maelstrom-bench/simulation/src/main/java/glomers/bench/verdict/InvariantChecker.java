@@ -5,7 +5,6 @@ import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
 import glomers.bench.node.log.Invariants;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
@@ -25,7 +24,7 @@ record InvariantChecker(List<Invariants.Conflict> conflicts) implements Checker 
       anomalies.add(
           INVARIANT,
           "\"%s\" is %s, but %s",
-          JsonSummary.cut(conflict.key(), MAX_CHARS),
+          PlainText.cut(conflict.key(), MAX_CHARS),
           describe(conflict.first()),
           describe(conflict.second()));
     }
@@ -35,6 +34,6 @@ record InvariantChecker(List<Invariants.Conflict> conflicts) implements Checker 
   private static String describe(Invariants.Report report) {
     return PlainText.format(
         "%s according to %s at %s",
-        JsonSummary.cut(report.value(), MAX_CHARS), report.node(), Seconds.of(report.timeNanos()));
+        PlainText.cut(report.value(), MAX_CHARS), report.node(), Seconds.of(report.timeNanos()));
   }
 }

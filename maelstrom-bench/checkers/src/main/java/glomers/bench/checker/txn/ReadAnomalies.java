@@ -7,7 +7,6 @@ import glomers.bench.checker.txn.Transaction.Step;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Excerpt;
 import glomers.bench.json.Json;
-import glomers.bench.json.JsonSummary;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,15 +64,15 @@ final class ReadAnomalies {
       return PlainText.format(
           "%s requested %s, but the reply was %s",
           transaction,
-          JsonSummary.cut(request.toString(), MAX_JSON_CHARS),
-          JsonSummary.cut(reply.toString(), MAX_JSON_CHARS));
+          PlainText.cut(request.toString(), MAX_JSON_CHARS),
+          PlainText.cut(reply.toString(), MAX_JSON_CHARS));
     }
     int index = transaction.firstMismatch(history.isOfLists);
     return PlainText.format(
         "%s requested the micro-operation %s, but the reply has %s in its place",
         transaction,
-        JsonSummary.cut(request.path(index).toString(), MAX_JSON_CHARS),
-        JsonSummary.cut(reply.path(index).toString(), MAX_JSON_CHARS));
+        PlainText.cut(request.path(index).toString(), MAX_JSON_CHARS),
+        PlainText.cut(reply.path(index).toString(), MAX_JSON_CHARS));
   }
 
   private void checkLongestList(Key key) {

@@ -9,7 +9,7 @@ import glomers.bench.checker.Verdict.Outcome;
 import glomers.bench.checker.Verdict.Undecided;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -206,7 +206,7 @@ public final class TxnChecker implements Checker {
   static Anomaly withinLimit(Anomaly anomaly) {
     int excess = anomaly.reason().length() - MAX_REASON_CHARS;
     String description = anomaly.description();
-    return anomaly.describedAs(JsonSummary.cut(description, description.length() - excess));
+    return anomaly.describedAs(PlainText.cut(description, description.length() - excess));
   }
 
   private static Set<ConsistencyModel> models(String names) {

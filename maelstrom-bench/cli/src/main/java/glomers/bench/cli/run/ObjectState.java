@@ -1,6 +1,6 @@
 package glomers.bench.cli.run;
 
-import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import glomers.core.node.Context;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -43,13 +43,13 @@ final class ObjectState {
         try {
           Object value = field.get(object);
           if (value == null || hasToString(value)) {
-            lines.add(name + " = " + JsonSummary.cut(String.valueOf(value), MAX_VALUE_CHARS));
+            lines.add(name + " = " + PlainText.cut(String.valueOf(value), MAX_VALUE_CHARS));
           } else if (value.getClass().isArray()) {
             String array = Arrays.deepToString(new Object[] {value});
             lines.add(
                 name
                     + " = "
-                    + JsonSummary.cut(array.substring(1, array.length() - 1), MAX_VALUE_CHARS));
+                    + PlainText.cut(array.substring(1, array.length() - 1), MAX_VALUE_CHARS));
           } else if (depth < MAX_DEPTH
               && !(value instanceof Context)
               && !value.getClass().isHidden()) {

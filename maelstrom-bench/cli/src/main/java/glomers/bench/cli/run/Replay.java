@@ -5,7 +5,6 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.explain.Summary;
-import glomers.bench.json.JsonSummary;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
@@ -237,7 +236,7 @@ final class Replay implements RunObserver, Runner.Listener {
   private void record(String event) {
     if (isRecording()) {
       double seconds = (run.loop().nowNanos() - originNanos) / 1e9;
-      events.addLast(format("  %7.3f s  %s", seconds, JsonSummary.cut(event, MAX_EVENT_CHARS)));
+      events.addLast(format("  %7.3f s  %s", seconds, PlainText.cut(event, MAX_EVENT_CHARS)));
       if (events.size() > MAX_EVENTS) {
         events.removeFirst();
       }

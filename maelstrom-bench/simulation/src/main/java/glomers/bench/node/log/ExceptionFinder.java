@@ -1,8 +1,8 @@
 package glomers.bench.node.log;
 
-import glomers.bench.json.JsonSummary;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.OwnCode;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -263,7 +263,7 @@ public final class ExceptionFinder {
   }
 
   private static String describe(String exception, String at) {
-    String message = JsonSummary.cut(exception, MAX_MESSAGE_CHARS);
+    String message = PlainText.cut(exception, MAX_MESSAGE_CHARS);
     return at.isEmpty() ? message : message + " at " + at;
   }
 

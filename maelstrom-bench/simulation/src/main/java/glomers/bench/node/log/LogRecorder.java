@@ -1,6 +1,6 @@
 package glomers.bench.node.log;
 
-import glomers.bench.json.JsonSummary;
+import glomers.bench.text.PlainText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -38,7 +38,7 @@ public final class LogRecorder {
   }
 
   public synchronized void add(long loopNanos, String text) {
-    LogLine line = new LogLine(loopNanos, node, JsonSummary.cut(text, MAX_LINE_CHARS));
+    LogLine line = new LogLine(loopNanos, node, PlainText.cut(text, MAX_LINE_CHARS));
     count++;
     if (budgetBytes > 0) {
       budgetBytes -= line.text().length() + LINE_OVERHEAD_BYTES;
