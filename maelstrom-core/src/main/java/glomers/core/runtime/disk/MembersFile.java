@@ -6,8 +6,8 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
 import glomers.core.node.Journal;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,9 +16,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
@@ -30,6 +27,9 @@ import tools.jackson.core.json.JsonFactory;
  * {@code .members} files before starting the new cluster.
  */
 public final class MembersFile {
+
+  private static final String IF_EDITED =
+      "If you have edited the file, save it as UTF-8 with one name per line";
 
   private MembersFile() {}
 
@@ -73,8 +73,8 @@ public final class MembersFile {
     if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(names(members.stream())))) {
       String format =
           "cannot use %s: it says that the data belongs to the cluster %s, but init lists %s. The data is unchanged."
-              + " Start the original nodes, or give this cluster another %s folder."
-              + " If you have edited the file, save it as UTF-8 with one name per line";
+              + " Start the original nodes, or give this cluster another %s folder. "
+              + IF_EDITED;
       Path path = file.toAbsolutePath();
       String text = String.format(Locale.ROOT, format, path, recorded, members, Journal.OPTION);
       throw new UncheckedIOException(text, new IOException(text));
@@ -83,12 +83,11 @@ public final class MembersFile {
 
   /** Returns no members for a journal of an earlier release, which did not record them. */
   private static List<String> read(Path file) throws IOException {
-    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    // Jackson decodes UTF-8 and UTF-16. Without canonical names, its parser always has a Reader.
-    JsonFactory decoder =
-        JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES).build();
-    try (JsonParser parser = decoder.createParser(ObjectReadContext.empty(), bytes)) {
-      return names(((Reader) parser.streamReadInputSource()).readAllLines().stream());
+    try {
+      return Files.exists(file) ? names(Files.readAllLines(file).stream()) : List.of();
+    } catch (CharacterCodingException e) {
+      String text = "cannot use " + file.toAbsolutePath() + ": it is not UTF-8 text. " + IF_EDITED;
+      throw new UncheckedIOException(text, e);
     }
   }
 

@@ -86,8 +86,12 @@ final class MembersFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-  void the_file_opens_in_utf_16_with_a_byte_order_mark(Charset charset) throws IOException {
-    assertOnlyThePairStarts("\uFEFFn0\r\nn1\r\n".getBytes(charset));
+  void a_file_in_utf_16_is_refused_with_its_cause(Charset charset) throws IOException {
+    storeData("n0");
+    Files.writeString(folder.resolve("n0.members"), "\uFEFFn0\r\nn1\r\n", charset);
+
+    assertThatThrownBy(() -> start("n0", PAIR))
+        .hasMessageContainingAll("n0.members", "it is not UTF-8 text", "save it as UTF-8");
   }
 
   @ParameterizedTest
