@@ -38,7 +38,7 @@ record RefusedRetry(Operation operation, TracedMessage request, int errorCode) {
         continue;
       }
       JsonNode body = JsonSummary.body(message.json());
-      if (message.src().equals(operation.node()) && body.has("msg_id")) {
+      if (message.sender().equals(operation.node()) && body.has("msg_id")) {
         requestsById.put(body.path("msg_id"), message);
       } else if (message.dest().equals(operation.node())
           && body.path("type").asString("").equals("error")

@@ -122,7 +122,7 @@ final class Transcript implements ScriptGuest.Tap {
         .flatMap(explanation -> explanation.events().stream())
         .filter(Event.Sent.class::isInstance)
         .map(event -> ((Event.Sent) event).message())
-        .filter(message -> run.record().options().nodes().contains(message.src()))
+        .filter(message -> run.record().options().nodes().contains(message.sender()))
         .reduce((_, later) -> later)
         .filter(_ -> run.record().isRunaway());
   }
@@ -155,15 +155,15 @@ final class Transcript implements ScriptGuest.Tap {
     Map<String, String> replies = new HashMap<>();
     List<TracedMessage> sent =
         record.messages().stream()
-            .filter(message -> !message.isCopy() && callStacks.containsKey(message.src()))
+            .filter(message -> !message.isCopy() && callStacks.containsKey(message.sender()))
             .sorted(Comparator.comparingLong(TracedMessage::id))
             .limit(MAX_MESSAGES)
             .toList();
     for (TracedMessage message : sent) {
-      if (callStacks.get(message.src()).poll() instanceof String stack) {
+      if (callStacks.get(message.sender()).poll() instanceof String stack) {
         messages.put(Long.toString(message.id()), stack);
         if (message.involvesClient()) {
-          replies.put(message.src() + " " + message.endNanos(), stack);
+          replies.put(message.sender() + " " + message.endNanos(), stack);
         }
       }
     }

@@ -392,7 +392,7 @@ final class Game {
 
   private boolean isCut(Sent sent, Set<String> cut) {
     return isAmongNodes(sent.name())
-        && (cut.contains(sent.message().src()) || cut.contains(sent.message().dest()));
+        && (cut.contains(sent.message().sender()) || cut.contains(sent.message().dest()));
   }
 
   private static void end(List<FaultSpan> faults, Predicate<FaultSpan> which, long at) {

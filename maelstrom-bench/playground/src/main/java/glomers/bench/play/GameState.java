@@ -114,11 +114,12 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, L
     Map<String, Long> counts = new HashMap<>();
     List<Sent> sent = new ArrayList<>();
     for (TracedMessage message : run.messages()) {
-      if (!message.involvesClient() && !Packet.isClient(message.namedSrc())) {
+      if (!message.involvesClient() && !Packet.isClient(message.src())) {
         String link = message.link();
         long count = message.isCopy() ? counts.get(link) : counts.merge(link, 1L, Long::sum);
         int copy = message.isCopy() ? 1 : 0;
-        sent.add(new Sent(new DecisionName(Kind.HOLD, link, count - 1, copy), message));
+        sent.add(
+            new Sent(new DecisionName(Kind.HOLD, link, count - 1, copy), message.withoutAlias()));
       }
     }
     return sent;

@@ -96,7 +96,7 @@ record ObservedState(
     result.messages().stream()
         .filter(message -> isObserver(message.dest()) && message.json().contains(POLLED))
         .filter(message -> message.sentNanos() <= now.nanos() + MAX_ANSWER_NANOS)
-        .forEach(message -> reads.put(message.src(), polled(message)));
+        .forEach(message -> reads.put(message.sender(), polled(message)));
     return new ObservedState(reads, fields, logs, raft);
   }
 
@@ -129,7 +129,7 @@ record ObservedState(
     Cutoff cutoff =
         Cutoff.atNextMessage(now.run().record().timing().beganNanos() + now.nanos(), reachable);
     return words(GameState.sent(Game.run(still(now), game.program, cutoff)), now).values().stream()
-        .filter(sent -> !now.cut().contains(sent.message().src()))
+        .filter(sent -> !now.cut().contains(sent.message().sender()))
         .mapToLong(sent -> sent.message().sentNanos())
         .min()
         .orElse(now.nanos() + TimeUnit.SECONDS.toNanos(1));
@@ -145,8 +145,8 @@ record ObservedState(
     for (Sent sent : messages) {
       TracedMessage message = sent.message();
       if (message.sentNanos() > now.nanos()) {
-        if (!prompted.contains(message.src())) {
-          words.putIfAbsent(message.src(), sent);
+        if (!prompted.contains(message.sender())) {
+          words.putIfAbsent(message.sender(), sent);
         }
         if (!message.fate().isMissed()) {
           prompted.add(message.dest());

@@ -62,7 +62,7 @@ final class PreparedRun {
     String sender = counterpart(ends[0]);
     String receiver = counterpart(ends[1]);
     return now.flying().stream()
-        .filter(sent -> sent.message().src().equals(sender))
+        .filter(sent -> sent.message().sender().equals(sender))
         .min(
             Comparator.comparing((Sent sent) -> !sent.message().dest().equals(receiver))
                 .thenComparing(sent -> sent.name().number() != message.number()))

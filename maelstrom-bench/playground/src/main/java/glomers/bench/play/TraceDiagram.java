@@ -45,7 +45,10 @@ record TraceDiagram(
     List<Operation> history = run.record().history();
     return new TraceDiagram(
         lines.stream().map(RunReport::toJson).toList(),
-        run.record().messages().stream().filter(one -> messageIds.contains(one.id())).toList(),
+        run.record().messages().stream()
+            .filter(one -> messageIds.contains(one.id()))
+            .map(TracedMessage::withoutAlias)
+            .toList(),
         history.stream()
             .filter(one -> operationIndexes.contains(one.index()))
             .map(HistoryWriter::toJson)

@@ -242,7 +242,7 @@ final class PageData {
                 "id",
                 TracedMessage::id,
                 "src",
-                TracedMessage::src,
+                TracedMessage::sender,
                 "dest",
                 TracedMessage::dest,
                 "sentNanos",

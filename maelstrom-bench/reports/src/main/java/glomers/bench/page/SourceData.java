@@ -91,9 +91,9 @@ record SourceData(
     Map<String, NavigableMap<Long, Long>> requests = new HashMap<>();
     Map<String, NavigableMap<Long, Long>> replies = new HashMap<>();
     for (TracedMessage message : run.messages()) {
-      if (Packet.isClient(message.src())) {
+      if (Packet.isClient(message.sender())) {
         requests
-            .computeIfAbsent(message.src(), _ -> new TreeMap<>())
+            .computeIfAbsent(message.sender(), _ -> new TreeMap<>())
             .putIfAbsent(message.sentNanos(), message.id());
       } else if (message.hasArrived() && Packet.isClient(message.dest())) {
         replies

@@ -191,7 +191,7 @@ final class MaelstromRunTest {
     StoredRun run = StoredRun.read(folder);
     assertThat(run.messages())
         .extracting(
-            TracedMessage::src,
+            TracedMessage::sender,
             TracedMessage::sentNanos,
             TracedMessage::endNanos,
             TracedMessage::fate)

@@ -163,7 +163,7 @@ final class PageInBrowserTest {
         .add("  --> node.js:2: n0 sent it\n       1 | before\n  >    2 | " + HOSTILE);
     TracedMessage named = run.messages().getFirst();
     run.results().put("onset-nanos", named.sentNanos()).put("onset-message", named.id());
-    List<LogLine> logs = List.of(new LogLine(named.sentNanos(), named.src(), "sending"));
+    List<LogLine> logs = List.of(new LogLine(named.sentNanos(), named.sender(), "sending"));
     browser.open(
         PageWriter.write(
             new StoredRun(
@@ -193,7 +193,7 @@ final class PageInBrowserTest {
     assertThat(evaluate("document.getElementById('messages').innerText").asString().strip())
         .isEqualTo("Timeline");
     assertThat(evaluate("document.querySelector('#messages .focus .ends').textContent").asString())
-        .isEqualTo(named.src() + " → " + named.dest());
+        .isEqualTo(named.sender() + " → " + named.dest());
     assertThat(browser.complaints()).isEmpty();
   }
 

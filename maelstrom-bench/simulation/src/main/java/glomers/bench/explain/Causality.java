@@ -83,9 +83,9 @@ final class Causality {
   private static boolean hasRoamingClient(RecordQueries run) {
     Map<String, String> nodeByClient = new HashMap<>();
     return run.record().messages().stream()
-        .filter(one -> Packet.isClient(one.src()))
+        .filter(one -> Packet.isClient(one.sender()))
         .anyMatch(
-            one -> !nodeByClient.computeIfAbsent(one.src(), _ -> one.dest()).equals(one.dest()));
+            one -> !nodeByClient.computeIfAbsent(one.sender(), _ -> one.dest()).equals(one.dest()));
   }
 
   private Map<String, Long> clock(String node) {
@@ -97,8 +97,8 @@ final class Causality {
       TracedMessage message = messages.get(next);
       if (message.hasArrived() && !message.involvesClient()) {
         deliverUntil(message.sentNanos());
-        Map<String, Long> clock = new HashMap<>(clock(message.src()));
-        clock.put(message.src(), message.sentNanos());
+        Map<String, Long> clock = new HashMap<>(clock(message.sender()));
+        clock.put(message.sender(), message.sentNanos());
         inFlight.add(new Delivery(message.endNanos(), message.dest(), clock));
       }
     }

@@ -265,7 +265,7 @@ final class Causes {
             "%s %s%s, the first%s.",
             capitalized(action),
             count(messages.size(), "message"),
-            isOneLink ? format(" from %s to %s", first.src(), first.dest()) : "",
+            isOneLink ? format(" from %s to %s", first.sender(), first.dest()) : "",
             first.when()));
   }
 

@@ -127,7 +127,8 @@ final class Facts {
       if (access.isFailedCas() && access.lastWrite().isPresent()) {
         streaks
             .computeIfAbsent(
-                List.of(access.request().src(), access.lastWrite().get()), _ -> new ArrayList<>())
+                List.of(access.request().sender(), access.lastWrite().get()),
+                _ -> new ArrayList<>())
             .add(access);
       }
     }
@@ -139,7 +140,7 @@ final class Facts {
         String sentence =
             format(
                 "%s. Then %,d cas requests of %s on that key failed over %s, the first%s, with no write in between.",
-                write.asSent(), streak.size(), first.src(), Seconds.of(nanos), first.when());
+                write.asSent(), streak.size(), first.sender(), Seconds.of(nanos), first.when());
         return Optional.of(
             new Explanation(Topic.NO_REPLY, sentence, List.of(write.event(), first.event())));
       }
@@ -149,7 +150,7 @@ final class Facts {
 
   private static boolean isWhileClientWaits(Message message, Stream<Operation> operations) {
     return operations.anyMatch(one ->
-        one.node().equals(message.src()) && RecordQueries.isDuring(one, message.sentNanos()));
+        one.node().equals(message.sender()) && RecordQueries.isDuring(one, message.sentNanos()));
   }
 
   /** Reports that no commit succeeded, which the history shows only as polls that failed. */
@@ -338,7 +339,7 @@ final class Facts {
         !request.hasData()
             && last.reply().orElse(null) instanceof Message late
             && late.hasData()
-            && run.receivedUntil(reply.src(), reply.sentNanos()).stream()
+            && run.receivedUntil(reply.sender(), reply.sentNanos()).stream()
                 .noneMatch(
                     one -> one.link().equals(late.link()) && one.payload().equals(late.payload()));
     boolean hasFailed =
@@ -348,7 +349,7 @@ final class Facts {
     String sentence =
         format(
             "%s replied %s to %s, although the handler's last request%s, %s to %s, had %s.",
-            reply.src(),
+            reply.sender(),
             reply.text(),
             reply.dest(),
             last == earlier.getLast() ? "" : " to a service",
@@ -407,7 +408,8 @@ final class Facts {
     Optional<Message> next = failed.recorded().nextOnLink(last);
     String duration =
         next.map(one -> " for " + Seconds.of(one.sentNanos() - last.sentNanos())).orElse("");
-    return Optional.of(format("%s sent nothing more to %s%s.", last.src(), last.dest(), duration))
+    return Optional.of(
+            format("%s sent nothing more to %s%s.", last.sender(), last.dest(), duration))
         .filter(_ -> next.stream().allMatch(one -> one.sentNanos() > failed.endNanos()));
   }
 }

@@ -74,7 +74,7 @@ final class Growth {
             .map(one ->
                 format(
                     " Before %s sent the largest, it had received one of %,d from %s.",
-                    largest.src(), size(one), one.src()))
+                    largest.sender(), size(one), one.sender()))
             .orElse("");
     return Optional.of(
         new Explanation(
@@ -104,7 +104,7 @@ final class Growth {
    * Returns the latest message of the same type that a sender had received, if it was large too.
    */
   private static Optional<Message> input(Message sent, RecordQueries run) {
-    return run.receivedUntil(sent.src(), sent.sentNanos()).stream()
+    return run.receivedUntil(sent.sender(), sent.sentNanos()).stream()
         .filter(one -> one.type().equals(sent.type()) && size(one) < size(sent))
         .findFirst()
         .filter(one -> size(one) >= MIN_CHARS);

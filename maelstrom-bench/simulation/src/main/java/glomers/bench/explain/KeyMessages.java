@@ -64,10 +64,10 @@ final class KeyMessages {
     if (message.isCopy()) {
       return;
     }
-    if (phases.begins(message.src(), type(message), message.sentNanos()) && takesRole(rest)) {
-      roles.put(message.src(), message);
+    if (phases.begins(message.sender(), type(message), message.sentNanos()) && takesRole(rest)) {
+      roles.put(message.sender(), message);
     }
-    TracedMessage own = roles.get(message.src());
+    TracedMessage own = roles.get(message.sender());
     TracedMessage receivers = roles.get(message.dest());
     if (own != null && isSameBurst(own, message)) {
       add(message, own);
@@ -80,7 +80,7 @@ final class KeyMessages {
       add(message, List.of(own, "reaction"));
     } else if (receivers != null
         && message.sentNanos() - receivers.sentNanos() < paceNanos / 4
-        && covered.add(List.of(message.src(), receivers))) {
+        && covered.add(List.of(message.sender(), receivers))) {
       add(message, List.of(receivers, "reply"));
     }
   }
@@ -96,14 +96,14 @@ final class KeyMessages {
             .takeWhile(one -> one.sentNanos() - first.sentNanos() < BURST_NANOS)
             .filter(one -> isSameBurst(first, one))
             .toList();
-    TracedMessage previous = roles.get(first.src());
+    TracedMessage previous = roles.get(first.sender());
     boolean isRepeated = previous != null && type(previous).equals(type(first));
     return burst.stream().map(TracedMessage::dest).distinct().count() > 1
         && (!isRepeated || burst.stream().anyMatch(TracedMessage::hasArrived));
   }
 
   private static boolean isSameBurst(TracedMessage first, TracedMessage other) {
-    return other.src().equals(first.src())
+    return other.sender().equals(first.sender())
         && other.sentNanos() - first.sentNanos() < BURST_NANOS
         && type(other).equals(type(first));
   }

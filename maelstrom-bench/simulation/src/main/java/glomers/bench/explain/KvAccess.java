@@ -35,7 +35,7 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             .sorted(Comparator.comparingLong(Message::arrivedNanos))
             .toList()) {
       String location = location(request);
-      String own = request.src() + " " + location;
+      String own = request.sender() + " " + location;
       KvAccess access =
           new KvAccess(
               request,
@@ -118,7 +118,7 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
    */
   boolean isOverwrite() {
     return request.type().equals("write")
-        && lastWrite.filter(other -> !other.src().equals(request.src())).isPresent()
+        && lastWrite.filter(other -> !other.sender().equals(request.sender())).isPresent()
         && lastOwnAccess.filter(own -> isRead(own) && !returned(own).equals(latest())).isPresent();
   }
 
@@ -136,11 +136,11 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
         Topic.STALE_READ,
         format(
             "%s read %s%s and got %s, although %s had written %s%s.",
-            request.src(),
+            request.sender(),
             location(),
             request.when(),
             text(returned(request)),
-            write.src(),
+            write.sender(),
             text(latest()),
             whenEarlier(write)),
         List.of(request.event("stale"), write.event()));
@@ -154,14 +154,14 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
         Topic.OVERWRITE,
         format(
             "%s wrote %s to %s%s, after %s had written %s%s. %s's last read of that key,%s, had returned %s.",
-            request.src(),
+            request.sender(),
             text(written(request)),
             location(),
             request.when(),
-            other.src(),
+            other.sender(),
             text(latest()),
             whenEarlier(other),
-            request.src(),
+            request.sender(),
             read.when(),
             text(returned(read))),
         Stream.concat(Stream.of(request, other, read), otherRead.stream())
@@ -188,12 +188,12 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
         logs > 1 ? Topic.SHARED_KEY : Topic.OVERWRITE,
         format(
             "%s wrote %s to %s%s, which replaced the %s that %s had written there%s.",
-            request.src(),
+            request.sender(),
             text(written(request)),
             location(),
             request.when(),
             text(latest()),
-            other.src(),
+            other.sender(),
             whenEarlier(other)),
         Stream.concat(Stream.of(request, other), prompts.stream()).map(Message::event).toList());
   }

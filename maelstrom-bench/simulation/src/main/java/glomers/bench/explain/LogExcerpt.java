@@ -90,7 +90,7 @@ final class LogExcerpt {
     RunRecord run = failed.recorded().record();
     if (fact.flatMap(one -> one.events().stream().findFirst()).orElse(null)
         instanceof Event.Sent(TracedMessage first, String _)) {
-      List<String> nodes = List.of(first.src(), first.dest());
+      List<String> nodes = List.of(first.sender(), first.dest());
       List<String> early = lines(run, nodes, first.endNanos() + AFTER_ONSET_NANOS);
       return early.isEmpty() ? lines(run, nodes, Long.MAX_VALUE) : early;
     }

@@ -58,8 +58,8 @@ final class Message {
     return traced;
   }
 
-  String src() {
-    return traced.src();
+  String sender() {
+    return traced.sender();
   }
 
   String dest() {
@@ -89,7 +89,7 @@ final class Message {
 
   /** Returns the sender and the receiver, such as {@code n0>n1}. */
   String link() {
-    return src() + ">" + dest();
+    return sender() + ">" + dest();
   }
 
   /** Describes what the network did with the message, as in "dropped by a partition". */
@@ -114,12 +114,12 @@ final class Message {
   String asReceived() {
     return isSetup()
         ? format("%s with msg_id %s", type, id)
-        : format("%s from %s%s", text(), src(), when());
+        : format("%s from %s%s", text(), sender(), when());
   }
 
   /** Describes the message in a clause, such as {@code n0 sent {…} to n1 at 0.2 s}. */
   String asSent() {
-    return format("%s sent %s to %s%s", src(), text(), dest(), when());
+    return format("%s sent %s to %s%s", sender(), text(), dest(), when());
   }
 
   /** Returns the time of sending as the end of a clause. */
@@ -189,7 +189,7 @@ final class Message {
   }
 
   boolean isFromClient() {
-    return Packet.isClient(src());
+    return Packet.isClient(sender());
   }
 
   boolean isToService() {
@@ -197,7 +197,7 @@ final class Message {
   }
 
   boolean isBetweenNodes() {
-    return !traced.involvesClient() && !isToService() && !Services.NAMES.contains(src());
+    return !traced.involvesClient() && !isToService() && !Services.NAMES.contains(sender());
   }
 
   /** Returns the body without the IDs, which differ between retries and between hops. */

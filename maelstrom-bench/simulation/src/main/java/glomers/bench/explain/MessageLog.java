@@ -44,9 +44,9 @@ public final class MessageLog {
     for (TracedMessage traced : messages) {
       Message message = new Message(traced);
       all.add(message);
-      boolean isFromService = Services.NAMES.contains(message.src());
+      boolean isFromService = Services.NAMES.contains(message.sender());
       if ((isFromService || !message.inReplyTo().isEmpty()) && !traced.isCopy()) {
-        String key = key(message.dest(), traced.namedSrc(), message.inReplyTo());
+        String key = key(message.dest(), traced.src(), message.inReplyTo());
         key = open.containsKey(key) ? key : REPLY + key;
         Queue<Message> requests = open.get(key);
         if (requests != null && canAnswer(message, requests.peek())) {
@@ -59,7 +59,7 @@ public final class MessageLog {
       boolean canGetReply = message.isToService() ? !message.isError() : !message.id().isEmpty();
       if (canGetReply && message.hasArrived() && !Packet.isClient(message.dest())) {
         String key =
-            (message.isReply() ? REPLY : "") + key(traced.namedSrc(), message.dest(), message.id());
+            (message.isReply() ? REPLY : "") + key(traced.src(), message.dest(), message.id());
         open.computeIfAbsent(key, _ -> new PriorityQueue<>(1, BY_ARRIVAL)).add(message);
       }
     }
@@ -102,7 +102,7 @@ public final class MessageLog {
     return messages.stream()
         .filter(one -> !one.isCopy() && one.json().contains("\"msg_id\""))
         .sorted(Comparator.comparingLong(TracedMessage::id))
-        .filter(one -> !sent.add(one.src() + one.json()) && new Message(one).isRequest())
+        .filter(one -> !sent.add(one.sender() + one.json()) && new Message(one).isRequest())
         .map(TracedMessage::id)
         .collect(Collectors.toSet());
   }

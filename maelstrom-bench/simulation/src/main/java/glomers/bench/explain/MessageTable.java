@@ -59,7 +59,7 @@ final class MessageTable {
   }
 
   private void add(Message message) {
-    for (String name : List.of(message.src(), message.dest())) {
+    for (String name : List.of(message.sender(), message.dest())) {
       if (role(name).equals("node")) {
         nodes.add(name);
       }
@@ -69,8 +69,8 @@ final class MessageTable {
     if (message.request().isPresent() && message.reply().isEmpty()) {
       return;
     }
-    String dest = message.src().equals(message.dest()) ? "itself" : role(message.dest());
-    String key = role(message.src()) + " " + dest + " " + message.isReply() + message.type();
+    String dest = message.sender().equals(message.dest()) ? "itself" : role(message.dest());
+    String key = role(message.sender()) + " " + dest + " " + message.isReply() + message.type();
     rows.computeIfAbsent(key, _ -> new Row(message, dest)).add(message);
   }
 
@@ -136,7 +136,7 @@ final class MessageTable {
     void add(Message message) {
       count++;
       recoveryCount += run.isRecovery(message) ? 1 : 0;
-      senders.add(message.src());
+      senders.add(message.sender());
       receivers.add(message.dest());
       if (message.reply().isPresent()) {
         addReply(message, message.reply().get());
@@ -189,7 +189,7 @@ final class MessageTable {
     }
 
     String route() {
-      return few(senders, role(first.src()))
+      return few(senders, role(first.sender()))
           + " → "
           + (destRole.equals("itself") || first.isFromClient()
               ? destRole

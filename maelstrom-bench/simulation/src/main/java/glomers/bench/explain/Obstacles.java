@@ -111,7 +111,7 @@ final class Obstacles {
               lines.add(
                   format(
                       "The %s at %s had last received %s from %s.",
-                      thread.noun(), thread.location().getFirst(), reply.text(), reply.src()));
+                      thread.noun(), thread.location().getFirst(), reply.text(), reply.sender()));
               allEvents.add(reply.request().orElseThrow().event());
             }));
     return new Explanation(topic, Onset.text(lines), allEvents, Optional.empty(), first);

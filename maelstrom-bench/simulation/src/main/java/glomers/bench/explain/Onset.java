@@ -108,7 +108,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
   /** Returns whether a node's reply may answer another type of request that has the same ID. */
   private static boolean isAmbiguous(Message request, RecordQueries run) {
     return !request.isToService()
-        && run.sentBy(request.src()).stream()
+        && run.sentBy(request.sender()).stream()
             .filter(one -> one.isRequest() && one.dest().equals(request.dest()))
             .anyMatch(one -> one.id().equals(request.id()) && !one.type().equals(request.type()));
   }

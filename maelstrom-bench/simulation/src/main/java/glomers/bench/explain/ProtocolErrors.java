@@ -50,7 +50,7 @@ final class ProtocolErrors {
                 one,
                 format(
                     "A node sent init_ok with \"src\":\"%s\" and \"dest\":\"%s\", so it did not reach the client.",
-                    one.traced().namedSrc(), one.dest())));
+                    one.traced().src(), one.dest())));
   }
 
   /** Reports a setup that timed out before any node had sent a message. */
@@ -142,11 +142,11 @@ final class ProtocolErrors {
       if (other != null
           && other.reply().filter(reply -> reply.arrivedNanos() > request.sentNanos()).isPresent()
           && !other.payload().equals(request.payload())
-          && !run.wasStopped(request.src(), other.sentNanos(), request.sentNanos())) {
+          && !run.wasStopped(request.sender(), other.sentNanos(), request.sentNanos())) {
         String sentence =
             format(
                 "%s sent %s two requests with msg_id %s before either reply had arrived: %s and %s.",
-                request.src(), request.dest(), request.id(), other.text(), request.text());
+                request.sender(), request.dest(), request.id(), other.text(), request.text());
         return Optional.of(
             new Explanation(Topic.PROTOCOL, sentence, List.of(other.event(), request.event())));
       }

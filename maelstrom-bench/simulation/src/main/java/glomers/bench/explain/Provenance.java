@@ -173,7 +173,7 @@ final class Provenance {
         carriers.add(carrier);
         if (carrier.traced().fate().isMissed()) {
           wrong.add(carrier);
-          path.resendsBy(carrier.src()).forEach(context::add);
+          path.resendsBy(carrier.sender()).forEach(context::add);
         }
       }
       if (version.isMissingFrom(read)) {
@@ -333,7 +333,7 @@ final class Provenance {
     if (message.request().orElse(null) instanceof Message request) {
       return request.isToService()
           ? run.accessOf(request).map(this::sourcesOfResult).orElse(List.of())
-          : inputs(Optional.of(request), message.src(), message.sentNanos(), message.hasData());
+          : inputs(Optional.of(request), message.sender(), message.sentNanos(), message.hasData());
     }
     return sourcesOfUpdate(message);
   }
@@ -374,7 +374,7 @@ final class Provenance {
     List<Message> sources = new ArrayList<>();
     handled(write).ifPresent(sources::add);
     if (sources.isEmpty() && isComputed) {
-      sources.addAll(updates(write.src(), write.sentNanos()));
+      sources.addAll(updates(write.sender(), write.sentNanos()));
     }
     if (sources.isEmpty() && access.lastWrite().isEmpty()) {
       links.add(write); // it only initializes the key
@@ -404,7 +404,7 @@ final class Provenance {
             .filter(
                 one -> one.request().flatMap(run::accessOf).filter(KvAccess::isRead).isPresent());
     read.filter(not(this::isStale)).ifPresent(links::add);
-    return read.map(List::of).orElseGet(() -> updates(update.src(), update.sentNanos()));
+    return read.map(List::of).orElseGet(() -> updates(update.sender(), update.sentNanos()));
   }
 
   /** Returns the update whose handler sent a message. */

@@ -93,7 +93,7 @@ final class RecordQueries {
       bySender =
           messages()
               .filter(one -> !one.traced().isCopy())
-              .collect(Collectors.groupingBy(Message::src));
+              .collect(Collectors.groupingBy(Message::sender));
     }
     return bySender.getOrDefault(node, List.of());
   }
@@ -156,11 +156,11 @@ final class RecordQueries {
       answeredRequests =
           messages()
               .filter(one -> one.isFromClient() && one.reply().isPresent())
-              .map(one -> one.src() + " " + one.id())
+              .map(one -> one.sender() + " " + one.id())
               .collect(Collectors.toSet());
     }
     return isOldClientRequest(message)
-        && !answeredRequests.contains(message.src() + " " + message.id());
+        && !answeredRequests.contains(message.sender() + " " + message.id());
   }
 
   /**
@@ -196,12 +196,14 @@ final class RecordQueries {
                 !one.isRequest()
                     || one.type().equals("init")
                         && !one.traced().isCopy()
-                        && !initialized.add(one.src())
+                        && !initialized.add(one.sender())
                     || one.isSetup()
-                        && one.reply().filter(reply -> !reply.src().equals(one.dest())).isPresent()
+                        && one.reply()
+                            .filter(reply -> !reply.sender().equals(one.dest()))
+                            .isPresent()
                     || !hasImpatientClients()
                         && !receivers
-                            .computeIfAbsent(one.src() + " " + one.id(), _ -> one.dest())
+                            .computeIfAbsent(one.sender() + " " + one.id(), _ -> one.dest())
                             .equals(one.dest()));
   }
 
@@ -220,7 +222,7 @@ final class RecordQueries {
     }
     String subject =
         message.request().map(request -> Rejection.replyTo(request.id())).orElse(message.type());
-    return Optional.ofNullable(rejections.get(List.of(message.src(), message.dest(), subject)))
+    return Optional.ofNullable(rejections.get(List.of(message.sender(), message.dest(), subject)))
         .filter(_ -> message.hasArrived());
   }
 
@@ -424,7 +426,7 @@ final class RecordQueries {
       byClient =
           result.history().stream().collect(Collectors.groupingBy(one -> "c" + one.process()));
     }
-    return byClient.getOrDefault(request.src(), List.of()).stream()
+    return byClient.getOrDefault(request.sender(), List.of()).stream()
         .filter(one -> isDuring(one, request.sentNanos()))
         .reduce((_, later) -> later);
   }
@@ -435,7 +437,7 @@ final class RecordQueries {
 
   /** Returns the next message that the sender of a message sent to the same receiver. */
   Optional<Message> nextOnLink(Message message) {
-    return sentBy(message.src()).stream()
+    return sentBy(message.sender()).stream()
         .filter(one -> one.dest().equals(message.dest()))
         .filter(one -> one.traced().id() > message.traced().id())
         .findFirst();
@@ -445,7 +447,7 @@ final class RecordQueries {
   boolean isSenderRetrying(Message message) {
     Set<JsonNode> content = scalars(message.payload()).collect(toSet());
     Set<String> receivers = new HashSet<>();
-    return sentBy(message.src()).stream()
+    return sentBy(message.sender()).stream()
         .filter(one -> scalars(one.payload()).collect(toSet()).containsAll(content))
         .anyMatch(one -> !receivers.add(one.dest()));
   }

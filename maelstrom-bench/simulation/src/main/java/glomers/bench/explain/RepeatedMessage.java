@@ -87,8 +87,8 @@ final class RepeatedMessage {
         groups.stream().map(List::getFirst).filter(one -> one.payload().equals(payload)).toList();
     List<String> others =
         equal.stream()
-            .map(Message::src)
-            .filter(not(first.src()::equals))
+            .map(Message::sender)
+            .filter(not(first.sender()::equals))
             .distinct()
             .sorted()
             .toList();
@@ -116,7 +116,7 @@ final class RepeatedMessage {
         Stream.of(
                 typical(usual, run).stream(),
                 Stream.of(first),
-                equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
+                equal.stream().filter(one -> !one.sender().equals(first.sender())).limit(2))
             .flatMap(some -> some)
             .distinct()
             .map(one -> one.event(expectsReply && one.isUnanswered() ? "no reply" : ""))
@@ -129,7 +129,7 @@ final class RepeatedMessage {
     Message first = copies.getFirst();
     long returned =
         run.sentBy(first.dest()).stream()
-            .filter(one -> one.dest().equals(first.src()) && one.request().isEmpty())
+            .filter(one -> one.dest().equals(first.sender()) && one.request().isEmpty())
             .filter(one -> !one.type().equals(first.type()))
             .count();
     return 2 * returned >= copies.size();

@@ -27,7 +27,7 @@ final class RepeatedRequests {
     this.run = run;
     run.messages()
         .filter(one -> one.isFromClient() && one.isRequest() && !one.isSetup())
-        .collect(Collectors.groupingBy(one -> one.src() + " " + one.id()))
+        .collect(Collectors.groupingBy(one -> one.sender() + " " + one.id()))
         .values()
         .forEach(this::classify);
   }

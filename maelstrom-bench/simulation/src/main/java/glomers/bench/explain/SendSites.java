@@ -49,7 +49,7 @@ public final class SendSites {
     for (TracedMessage message :
         origins.byMessage().isEmpty() ? List.<TracedMessage>of() : messages) {
       String type = new Message(message).type();
-      if (Packet.isClient(message.src())) {
+      if (Packet.isClient(message.sender())) {
         requestTypes.add(type);
       }
       Origin origin = origins.of(message.id());

@@ -77,7 +77,7 @@ public final class SlowestValue {
           hop.event(
               nanos < MIN_NOTED_WAIT_NANOS
                   ? ""
-                  : format("after %,d ms at %s", nanos / 1_000_000, hop.src())));
+                  : format("after %,d ms at %s", nanos / 1_000_000, hop.sender())));
     }
 
     List<String> lines = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class SlowestValue {
           String when =
               format(
                   "%s took %,d ms to reply to %s. At %s",
-                  hop.dest(), handlingNanos(hop) / 1_000_000, hop.src(), Seconds.of(nanos));
+                  hop.dest(), handlingNanos(hop) / 1_000_000, hop.sender(), Seconds.of(nanos));
           OriginReplay.until(spec, nanos)
               .ifPresent(stopped -> lines.addAll(describeThreads(stopped, hop, when)));
         });

@@ -154,7 +154,7 @@ final class Snippets {
                 line,
                 format(
                     "%s reached this line while handling %s from %s",
-                    received.dest(), name(received), received.src())));
+                    received.dest(), name(received), received.sender())));
   }
 
   /** Quotes the line that sent a message, which must be known. */
@@ -167,11 +167,11 @@ final class Snippets {
             ? ", after a timer"
             : run.handlers()
                 .trigger(sent)
-                .filter(input -> !input.src().equals(sent.dest()) || !sent.isReply())
+                .filter(input -> !input.sender().equals(sent.dest()) || !sent.isReply())
                 // The last of several replies that a handler has collected says nothing about its
                 // result.
                 .filter(input -> !input.isReply() || !sent.isReply())
-                .map(input -> format(", after receiving %s from %s", name(input), input.src()))
+                .map(input -> format(", after receiving %s from %s", name(input), input.sender()))
                 .orElse("");
     String callers =
         run.sendSites()
@@ -179,14 +179,19 @@ final class Snippets {
             .limit(MAX_CALLERS)
             .map(origins::place)
             .collect(joining(", from "));
-    String label = format("%s sent %s to %s%s", sent.src(), name(sent), sent.dest(), occasion);
+    String label = format("%s sent %s to %s%s", sent.sender(), name(sent), sent.dest(), occasion);
     String calledFrom = callers.isEmpty() ? "" : " (called from " + callers + ")";
     return Snippet.of(site, label + calledFrom + waitAt(site, sent, run), origins);
   }
 
   /** Reports a thread that was still waiting at the line of a request which got no reply. */
   private static String waitAt(Origin.Frame site, Message sent, RecordQueries run) {
-    return run.record().finalState().blockedThreads().getOrDefault(sent.src(), List.of()).stream()
+    return run
+        .record()
+        .finalState()
+        .blockedThreads()
+        .getOrDefault(sent.sender(), List.of())
+        .stream()
         .filter(_ -> sent.isRequest() && sent.reply().filter(Message::hasArrived).isEmpty())
         .filter(thread -> thread.origin().stack().contains(site))
         .findFirst()

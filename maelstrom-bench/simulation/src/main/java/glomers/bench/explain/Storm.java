@@ -194,10 +194,10 @@ final class Storm {
   /** Describes the next message of a lap in a clause, unless it merely calls a service. */
   private static String reaction(Message next) {
     if (next.request().isPresent()) {
-      return format(", and %s replied %s", next.src(), next.text());
+      return format(", and %s replied %s", next.sender(), next.text());
     }
     return next.isBetweenNodes()
-        ? format(", and %s then sent %s to %s", next.src(), next.text(), next.dest())
+        ? format(", and %s then sent %s to %s", next.sender(), next.text(), next.dest())
         : "";
   }
 
@@ -245,12 +245,12 @@ final class Storm {
             .ifPresent(one -> firstReplies.put(key, one));
       } else if (request.sentNanos() > reply.arrivedNanos() + MAX_BACKLOG_NANOS
           && !run.wasStopped(
-              request.src(), reply.request().orElseThrow().sentNanos(), request.sentNanos())
+              request.sender(), reply.request().orElseThrow().sentNanos(), request.sentNanos())
           && lateResends.merge(key, 1, Integer::sum) == MIN_LATE_RESENDS) {
         return Optional.of(
             format(
                 "%s kept resending %s to %s with msg_id %s, although the reply was delivered at %s.",
-                request.src(),
+                request.sender(),
                 request.text(),
                 request.dest(),
                 request.id(),

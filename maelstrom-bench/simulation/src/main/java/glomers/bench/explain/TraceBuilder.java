@@ -229,8 +229,8 @@ final class TraceBuilder {
         && bursts.isEmpty()
         && !named.contains(reply.traced())
         && reply.reply().isEmpty()
-        && reply.src().equals(reply.request().orElseThrow().dest())
-        && reply.dest().equals(reply.request().orElseThrow().src());
+        && reply.sender().equals(reply.request().orElseThrow().dest())
+        && reply.dest().equals(reply.request().orElseThrow().sender());
   }
 
   private Timed line(Message message, Optional<Message> reply, boolean isResent) {
@@ -271,7 +271,7 @@ final class TraceBuilder {
     Line line =
         new Line(
             traced.isCopy() && !named.contains(traced) ? traced.endNanos() : traced.sentNanos(),
-            equal.stream().map(TracedMessage::src).distinct().sorted().collect(joining(" ")),
+            equal.stream().map(TracedMessage::sender).distinct().sorted().collect(joining(" ")),
             Arrow.TO,
             equal.stream().map(TracedMessage::dest).distinct().collect(joining(" ")),
             text,

@@ -412,7 +412,7 @@ public final class TraceSelector {
     Set<String> links = new HashSet<>();
     return serverMessages()
         .filter(one ->
-            one.sentNanos() >= operation.invokedNanos() && one.src().equals(operation.node()))
+            one.sentNanos() >= operation.invokedNanos() && one.sender().equals(operation.node()))
         .filter(one -> one.isBetweenNodes() && !one.isReply() && links.add(one.link()));
   }
 

@@ -99,7 +99,7 @@ final class UnansweredRequest {
             && message
                 .reply()
                 .filter(reply ->
-                    reply.src().equals(message.dest()) && delayNanos(reply) >= TIMEOUT_NANOS)
+                    reply.sender().equals(message.dest()) && delayNanos(reply) >= TIMEOUT_NANOS)
                 .isPresent();
     return (isLate || run.isUnansweredClientRequest(message))
         && !run.hasExited(message.dest())
@@ -160,13 +160,13 @@ final class UnansweredRequest {
       Message sent = unmatched.get();
       events.add(sent.event());
       String flaw =
-          !sent.dest().equals(request.src())
-              ? "but the request had come from " + request.src()
+          !sent.dest().equals(request.sender())
+              ? "but the request had come from " + request.sender()
               : sent.inReplyTo().isEmpty()
                   ? "without in_reply_to"
                   : format(
                       "with in_reply_to %s; %s's request had msg_id %s",
-                      sent.inReplyTo(), request.src(), request.id());
+                      sent.inReplyTo(), request.sender(), request.id());
       String text = Onset.text(List.of(sentence, format("%s, %s.", sent.asSent(), flaw)));
       return new Onset(
           request.arrivedNanos(), node, new Explanation(Topic.PROTOCOL, text, events), true);
@@ -211,7 +211,7 @@ final class UnansweredRequest {
     return sentSoonAfter()
         .filter(one -> one.request().isEmpty())
         .filter(one ->
-            one.dest().equals(request.src())
+            one.dest().equals(request.sender())
                 || one.type().equals(request.type() + "_ok")
                     && one.inReplyTo().equals(request.id()))
         .findFirst();

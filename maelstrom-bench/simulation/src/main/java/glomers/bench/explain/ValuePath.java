@@ -55,7 +55,7 @@ final class ValuePath {
   }
 
   private void add(Message carrier) {
-    if (holds(carrier.src(), carrier.sentNanos())) {
+    if (holds(carrier.sender(), carrier.sentNanos())) {
       byLink.computeIfAbsent(carrier.link(), _ -> new ArrayList<>()).add(carrier);
       boolean isNew = !holds(carrier.dest(), carrier.arrivedNanos());
       if (isNew && carrier.hasArrived()) {
@@ -70,7 +70,7 @@ final class ValuePath {
   Stream<Message> resendsBy(String node) {
     return byLink.values().stream()
         .flatMap(all -> all.stream().filter(one -> !one.traced().isCopy()).skip(1).limit(1))
-        .filter(one -> one.src().equals(node))
+        .filter(one -> one.sender().equals(node))
         .limit(MAX_DEAD_ENDS);
   }
 
@@ -90,14 +90,14 @@ final class ValuePath {
     return arrivals.containsKey(node)
         ? deliveriesTo(node)
         : deadEnds(node).stream()
-            .flatMap(end -> Stream.concat(Stream.of(end), deliveriesTo(end.src()).stream()))
+            .flatMap(end -> Stream.concat(Stream.of(end), deliveriesTo(end.sender()).stream()))
             .distinct()
             .toList();
   }
 
   /** Returns the messages that brought the value to a node, latest first. */
   List<Message> deliveriesTo(String node) {
-    return Stream.iterate(arrivals.get(node), Objects::nonNull, one -> arrivals.get(one.src()))
+    return Stream.iterate(arrivals.get(node), Objects::nonNull, one -> arrivals.get(one.sender()))
         .toList();
   }
 

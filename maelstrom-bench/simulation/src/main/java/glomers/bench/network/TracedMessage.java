@@ -6,35 +6,35 @@ import java.nio.charset.StandardCharsets;
  * The fate of a message, or of one copy of it.
  *
  * @param id its number in its run, the same for all its copies
- * @param src the node, client or service that wrote it
+ * @param sender the node, client or service that wrote it
  * @param sentNanos when it was sent, since clients began; negative while nodes were set up
  * @param endNanos when it reached its fate; its send time if it was still in transit at the end
  * @param isCopy whether the network created it, as a duplicate or a retried client request
  * @param json the whole message as a JSON object on one line; empty if it was not kept
- * @param namedSrc the {@code src} in the message. It differs if a node used another's name
+ * @param src the {@code src} in the message. It differs if a node used another's name
  */
 public record TracedMessage(
     long id,
-    String src,
+    String sender,
     String dest,
     long sentNanos,
     Fate fate,
     long endNanos,
     boolean isCopy,
     String json,
-    String namedSrc) {
+    String src) {
 
   /** Creates the record of a message that names its real sender, as far as is known. */
   public TracedMessage(
       long id,
-      String src,
+      String sender,
       String dest,
       long sentNanos,
       Fate fate,
       long endNanos,
       boolean isCopy,
       String json) {
-    this(id, src, dest, sentNanos, fate, endNanos, isCopy, json, src);
+    this(id, sender, dest, sentNanos, fate, endNanos, isCopy, json, sender);
   }
 
   public enum Fate {
@@ -75,12 +75,17 @@ public record TracedMessage(
 
   /** Returns whether a node sent this message under another name. */
   public boolean hasAlias() {
-    return !src.equals(namedSrc);
+    return !sender.equals(src);
+  }
+
+  /** Returns a copy whose {@code src} is its sender, for the pages that draw it from there. */
+  public TracedMessage withoutAlias() {
+    return new TracedMessage(id, sender, dest, sentNanos, fate, endNanos, isCopy, json);
   }
 
   /** Returns the link under the name that its decisions have, such as {@code n0>n1}. */
   public String link() {
-    return namedSrc + ">" + dest;
+    return src + ">" + dest;
   }
 
   public boolean hasArrived() {
@@ -88,6 +93,6 @@ public record TracedMessage(
   }
 
   public boolean involvesClient() {
-    return Packet.isClient(src) || Packet.isClient(dest);
+    return Packet.isClient(sender) || Packet.isClient(dest);
   }
 }

@@ -116,7 +116,7 @@ public final class HistoryWriter {
         json.put("copy", true);
       }
       if (message.hasAlias()) {
-        json.put("sender", message.src());
+        json.put("sender", message.sender());
       }
       // Write the message verbatim. The network has already verified that it is valid JSON.
       json.putRawValue("message", new RawValue(Json.escaped(message.json())));

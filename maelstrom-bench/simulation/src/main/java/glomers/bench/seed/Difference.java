@@ -94,7 +94,7 @@ public record Difference(String first, String second) {
     String text = excerpt(event.json(), parting);
     String what =
         switch (event.fate()) {
-          case PENDING -> event.src() + " sent " + dest + " " + text;
+          case PENDING -> event.sender() + " sent " + dest + " " + text;
           case DELIVERED -> dest + " received " + text;
           case LOST -> text + " was lost";
           case CUT -> text + " was dropped by the partition";

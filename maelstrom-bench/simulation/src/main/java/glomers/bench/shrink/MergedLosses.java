@@ -85,8 +85,8 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
     Map<Link, Long> counts = new HashMap<>();
     List<Event> events = new ArrayList<>();
     for (TracedMessage message : messages) {
-      if (nodes.contains(message.namedSrc()) && nodes.contains(message.dest())) {
-        Link link = new Link(message.namedSrc(), message.dest());
+      if (nodes.contains(message.src()) && nodes.contains(message.dest())) {
+        Link link = new Link(message.src(), message.dest());
         long number = counts.merge(link, message.isCopy() ? 0L : 1L, Long::sum) - 1;
         String subject = link.src() + ">" + link.dest();
         long heldNanos =

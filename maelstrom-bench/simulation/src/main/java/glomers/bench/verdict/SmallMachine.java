@@ -119,9 +119,9 @@ public final class SmallMachine {
     for (TracedMessage message : run.messages()) {
       // If a node forgets to swap src and dest, an older run records only its dest.
       running.add(
-          Packet.isClient(message.src()) && message.json().contains("_ok\"")
+          Packet.isClient(message.sender()) && message.json().contains("_ok\"")
               ? message.dest()
-              : message.src());
+              : message.sender());
     }
     if (nodes == 1
         || !run.failure().orElseThrow().ended().isEmpty()

@@ -53,7 +53,7 @@ final class RepeatedRequestsTest {
   private static TracedMessage withoutSender(TracedMessage one) {
     return new TracedMessage(
         one.id(),
-        one.namedSrc(),
+        one.src(),
         one.dest(),
         one.sentNanos(),
         one.fate(),

@@ -104,7 +104,7 @@ final class IndependenceTest {
     Map<String, Integer> sentByLink = new TreeMap<>();
     Map<String, TracedMessage> named = new TreeMap<>();
     for (TracedMessage message : messages) {
-      String link = message.src() + ">" + message.dest();
+      String link = message.sender() + ">" + message.dest();
       int number =
           message.isCopy() ? sentByLink.get(link) - 1 : sentByLink.merge(link, 1, Integer::sum) - 1;
       named.put(link + "#" + number + (message.isCopy() ? " copy" : ""), message);

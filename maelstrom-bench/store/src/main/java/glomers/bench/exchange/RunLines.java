@@ -49,17 +49,17 @@ public final class RunLines {
     // The first match is the start of the message, because the fields before it contain no node
     // output.
     String message = line.substring(line.indexOf(MESSAGE) + MESSAGE.length(), line.length() - 1);
-    String namedSrc = json.path("message").path("src").asString();
+    String src = json.path("message").path("src").asString();
     return new TracedMessage(
         json.path("id").asLong(),
-        json.path("sender").asString(namedSrc),
+        json.path("sender").asString(src),
         json.path("message").path("dest").asString(),
         json.path("sentNanos").asLong(),
         constant(Fate.class, json.path("fate").asString()),
         json.path("endNanos").asLong(),
         json.path("copy").asBoolean(false),
         message,
-        namedSrc);
+        src);
   }
 
   /**

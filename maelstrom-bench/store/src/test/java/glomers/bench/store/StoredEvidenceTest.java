@@ -108,7 +108,7 @@ final class StoredEvidenceTest {
     StoredRun files = StoredRun.read(folder);
     List<TracedMessage> requests =
         files.messages().stream()
-            .filter(one -> Packet.isClient(one.src()) && one.sentNanos() >= 0)
+            .filter(one -> Packet.isClient(one.sender()) && one.sentNanos() >= 0)
             .toList();
 
     assertThat(requests)
@@ -162,7 +162,7 @@ final class StoredEvidenceTest {
 
   private static List<Operation> operationsOf(TracedMessage request, StoredRun files) {
     return files.history().stream()
-        .filter(one -> request.src().equals("c" + one.process()))
+        .filter(one -> request.sender().equals("c" + one.process()))
         .filter(one ->
             one.invokedNanos() <= request.sentNanos()
                 && request.sentNanos() <= one.completedNanos())
@@ -174,7 +174,7 @@ final class StoredEvidenceTest {
     List<TracedMessage> sent =
         files.messages().stream()
             .filter(one ->
-                Packet.isClient(one.src()) == isFromClient
+                Packet.isClient(one.sender()) == isFromClient
                     && !one.isCopy()
                     && type(one).equals(row.group(2)))
             .toList();

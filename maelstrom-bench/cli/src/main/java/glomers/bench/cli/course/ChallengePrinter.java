@@ -149,7 +149,7 @@ final class ChallengePrinter {
   private static boolean mayNeedArguments(RunRecord record) {
     List<LogLine> log = record.logs().lines();
     return record.failure().filter(failure -> !failure.ended().isEmpty()).isPresent()
-        && record.messages().stream().allMatch(message -> Packet.isClient(message.src()))
+        && record.messages().stream().allMatch(message -> Packet.isClient(message.sender()))
         && (log.isEmpty() || log.stream().anyMatch(line -> USAGE.matcher(line.text()).find()));
   }
 
