@@ -1,7 +1,6 @@
 package glomers.web;
 
 import glomers.bench.checker.Anomaly;
-import glomers.bench.course.LateTopology;
 import glomers.bench.explain.Summary;
 import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
@@ -117,9 +116,7 @@ final class LearnerProgram {
   private CombinedResult run(long seed, Runner.Listener listener) {
     var played = new RunSpec(options.withSeed(seed), PLAYED, List.of());
     var limit = new WorkLimit(SimulationBudget.defaultWork(played), MAX_CHAINED_MESSAGES);
-    RunSpec test =
-        (isExploratory ? LateTopology.ifLarge(played) : played)
-            .withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
+    RunSpec test = played.withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
     return Runner.run(
         List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);
   }

@@ -268,7 +268,8 @@ public record Challenge(
 
   /**
    * Returns the hardest scenario with a lighter or shorter load. The nodes get as much time to
-   * start and to converge as in the scenario, so the run fails no program for being slow.
+   * start and to converge as in the scenario, so the run fails no program for being slow. In a
+   * large cluster, the deadline also delays {@code topology}; see {@code RunSpec.hasLateSetup}.
    */
   public Settings shortened(Settings given, Settings change) {
     Settings scenario = hardest().overriddenBy(given);

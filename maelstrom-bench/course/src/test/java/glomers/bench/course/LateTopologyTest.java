@@ -62,7 +62,6 @@ final class LateTopologyTest {
     return IntStream.range(0, quick.size())
         .mapToObj(
             seed -> new RunSpec(quick.get(seed).toOptions().withSeed(seed), program, List.of()))
-        .map(LateTopology::ifLarge)
         .filter(run -> run.run(RunObserver.NONE).failure().isPresent())
         .toList();
   }
@@ -80,17 +79,6 @@ final class LateTopologyTest {
   void a_program_that_maelstrom_does_not_crash_is_not_crashed(
       String id, int periodMillis, boolean waitsForTopology) {
     assertThat(crashes(id, periodMillis, waitsForTopology)).isEmpty();
-  }
-
-  @Test
-  void a_recovery_deadline_alone_does_not_delay_the_topology() {
-    RunSpec crash = crashes("3d", 100, false).getFirst();
-
-    assertThat(
-            new RunSpec(crash.options(), crash.program(), List.of())
-                .run(RunObserver.NONE)
-                .failure())
-        .isEmpty();
   }
 
   @Test

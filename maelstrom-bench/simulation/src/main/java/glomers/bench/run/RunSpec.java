@@ -20,37 +20,30 @@ import java.util.Optional;
  * @param program the program under test
  * @param arguments the nodes' command line
  * @param plan the plan to follow; if empty, decisions are sampled from the options' seed
- * @param hasLateSetup whether delays are sampled for setup requests such as {@code topology}. No
- *     option asks for them, so only its plan reproduces such a run from the command line
  */
 public record RunSpec(
-    TestOptions options,
-    ProgramSource program,
-    List<String> arguments,
-    Optional<Plan> plan,
-    boolean hasLateSetup) {
+    TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {
+
+  /** The size of the cluster in 3d and 3e. Maelstrom sets the smaller clusters up together. */
+  private static final int MIN_LARGE_CLUSTER = 25;
 
   /** Specifies a run whose decisions are random. */
   public RunSpec(TestOptions options, ProgramSource program, List<String> arguments) {
-    this(options, program, arguments, Optional.empty(), false);
+    this(options, program, arguments, Optional.empty());
   }
 
   /** Specifies a run that follows a plan. */
   public static RunSpec of(Plan plan, ProgramSource program) {
-    return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan), false);
+    return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan));
   }
 
   public RunSpec withSeed(long seed) {
-    return new RunSpec(options.withSeed(seed), program, arguments, Optional.empty(), hasLateSetup);
-  }
-
-  public RunSpec withLateSetup() {
-    return new RunSpec(options, program, arguments, plan, true);
+    return new RunSpec(options.withSeed(seed), program, arguments);
   }
 
   /** Returns a copy that executes identically but has different checks. */
   public RunSpec demanding(Demands demands) {
-    return new RunSpec(options.withDemands(demands), program, arguments, plan, hasLateSetup);
+    return new RunSpec(options.withDemands(demands), program, arguments, plan);
   }
 
   /** Returns whether both specs produce the same run, and differ at most in their checks. */
@@ -60,7 +53,7 @@ public record RunSpec(
   }
 
   public RunSpec withProgram(ProgramSource other) {
-    return new RunSpec(options, other, arguments, plan, hasLateSetup);
+    return new RunSpec(options, other, arguments, plan);
   }
 
   /** Returns a copy with freshly loaded classes, as after a restart of the bench. */
@@ -70,6 +63,16 @@ public record RunSpec(
 
   public boolean isSimulated() {
     return program.clock() == Clock.VIRTUAL;
+  }
+
+  /**
+   * Returns whether gossip may overtake setup requests such as {@code topology}. A quick run or a
+   * search asks for that with its recovery deadline, so that its printed command reproduces it. The
+   * course's own tests have no deadline; they measure latencies, and set their nodes up together.
+   */
+  boolean hasLateSetup() {
+    return options.nodes().size() >= MIN_LARGE_CLUSTER
+        && options.load().recoveryDeadlineSeconds().isPresent();
   }
 
   /** Returns the node that each client uses. */

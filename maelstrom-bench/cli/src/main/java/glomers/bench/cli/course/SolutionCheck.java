@@ -10,7 +10,6 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
-import glomers.bench.course.LateTopology;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
@@ -139,7 +138,7 @@ final class SolutionCheck {
           TestFlags.resolve(solution.challenge().raceRun(solution.given()), true)
               .withSeed(last.options().seed());
       RaceCheck.perform(
-              LateTopology.ifLarge(new RunSpec(options, last.program(), last.arguments())),
+              new RunSpec(options, last.program(), last.arguments()),
               solution.runtimes().launcher(last.program()),
               solution.choice().program().withRaceDetector(builder),
               terminal,

@@ -67,16 +67,12 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         failure, shrunk, folder, command(failure.spec(), folder), remarks.get(), List.of(), early);
   }
 
-  /**
-   * Returns the command that reproduces a run. A seed reproduces neither the replay of a plan nor a
-   * late setup, so there is no command for those runs unless they have been saved.
-   */
+  /** Returns the command that reproduces a run. A seed does not reproduce the replay of a plan. */
   private String command(RunSpec test, Optional<Path> folder) {
-    return test.plan().isEmpty() && !test.hasLateSetup()
-        ? program.testCommand(test)
-        : folder
-            .map(path -> program.replayCommand(path.resolve(RunFolder.PLAN).toString()))
-            .orElse("");
+    return folder
+        .filter(_ -> test.plan().isPresent())
+        .map(path -> program.replayCommand(path.resolve(RunFolder.PLAN).toString()))
+        .orElseGet(() -> program.testCommand(test));
   }
 
   /**
@@ -182,9 +178,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   private void printClosing(Optional<Path> folder, String command) {
     Optional<Path> page = folder.map(path -> path.resolve(PageWriter.NAME)).filter(Files::exists);
     page.ifPresent(path -> terminal.println("  report        " + path));
-    if (!command.isEmpty()) {
-      terminal.println("  reproduce     " + command);
-    }
+    terminal.println("  reproduce     " + command);
   }
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
