@@ -61,6 +61,7 @@ public final class LockstepProgram implements ProgramSource {
           "python/lockstep/blocked.py",
           "python/lockstep/chance.py",
           "python/lockstep/clock.py",
+          "python/lockstep/counting.py",
           "python/lockstep/files.py",
           "python/lockstep/guard.py",
           "python/lockstep/origins.py",
@@ -90,8 +91,8 @@ public final class LockstepProgram implements ProgramSource {
       Pattern.compile("-[a-zA-Z]*[IES][a-zA-Z]*|--(import|(experimental-)?loader)(=.*)?");
 
   /**
-   * Marks the plans in which every spinning loop is slowed down. In plans of version 2 only a loop
-   * that reads the clock is slowed down, and in those of version 1 none is.
+   * Marks the plans in which a loop that spins without a clock can be slowed down. Version 2 slows
+   * down only a loop that reads the clock, and version 1 slows down none.
    */
   private static final long SCHEDULER_VERSION = 5;
 

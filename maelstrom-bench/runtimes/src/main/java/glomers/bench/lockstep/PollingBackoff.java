@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
  * Lengthens the sleeps of an idle loop that polls STDIN. Each sleep is extended to the time for
  * which the loop has been idle, up to a limit. Input ends the sleep early.
  *
- * <p>The loop must either spin without sleeping, or read the clock and sleep for at most two
- * milliseconds. A loop that sleeps without reading the clock is left alone, because it may measure
- * time by counting its sleeps. The iterations of a spinning loop have no fixed duration.
+ * <p>A loop that reads the clock is slowed down if it sleeps for at most two milliseconds. Any
+ * other loop may measure time by counting its iterations. It is slowed down only if it spins
+ * without sleeping, and the prelude's {@code counting.py} finds no counter in its source.
  *
  * <p>The limit is 20 ms, and only a single-threaded Python node is affected.
  */

@@ -177,7 +177,6 @@ final class LockstepProgramTest {
   @CsvSource({
     "time.time(); time.sleep(0.001), 20, 200",
     "time.time(), 20, 500",
-    "pass, 20, 500",
     "time.sleep(0.001), 300, 1000",
     "poll(); poll(); time.sleep(0.001), 900, 3000",
     "import asyncio; time.time(); time.sleep(0.001), 300, 1000",
@@ -209,6 +208,43 @@ final class LockstepProgramTest {
             reply(json.loads(line))
         """;
     simulate("node.py", String.format(Locale.ROOT, node, idle, fewest, most)).assertValid();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "while True | pass | true",
+        "for _ in iter(int, 1) | pass | true",
+        "while True | if rounds % 2000 == 0: retry() | false",
+        "while True | if rounds > limit: retry() | false",
+        "while True | left[0] -= 1; left[0] or retry() | false",
+        "for _ in range(10 ** 9) | pass | false"
+      })
+  void a_loop_that_spins_without_a_clock_is_slowed_down_unless_it_may_count(
+      String loop, String timer, boolean isSlowed) throws IOException {
+    String node =
+        """
+        import json, select, sys
+        rounds, limit, left = 0, 2000, [2000]
+        def retry():
+            pass
+        %s:
+            rounds += 1
+            %s
+            if select.select([sys.stdin], [], [], 0)[0]:
+                m = json.loads(sys.stdin.readline())
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": rounds}
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        """;
+    Path file =
+        Files.writeString(folder.resolve("node.py"), String.format(Locale.ROOT, node, loop, timer));
+    TestOptions options = TestOptions.defaults("unique-ids", 1).with("--time-limit 1 --rate 5");
+
+    var test = new RunSpec(options, start(file, false), List.of());
+    long rounds = test.run(RunObserver.NONE).history().getLast().output().asLong();
+
+    assertThat(rounds < 1_000).isEqualTo(isSlowed);
   }
 
   @Test

@@ -37,6 +37,7 @@ at_begin = []  # what a node has to do first
 _said = bytearray()
 _earlier_looks = 0
 _scheduler_version = 1
+_may_count = False
 _is_ending = False
 _address = os.environ.pop("LOCKSTEP")
 starts_here = os.getcwd() == os.path.realpath(os.path.dirname(_address) + "/../start")  # rather than where a script has gone
@@ -190,9 +191,16 @@ def due_in(seconds):
 
 
 def is_polling() -> bool:
-    """Returns whether the program has polled in vain in this turn, and has either read the clock or kept polling."""
-    reads_clock, spins = 0 < polls < looks - _earlier_looks, polls > 2
-    return reads_clock and _scheduler_version > 1 or spins and _scheduler_version > 2
+    """Returns whether the program has polled in vain in this turn, and has either read the clock or spun without counting."""
+    global _may_count
+    if 0 < polls < looks - _earlier_looks:
+        return _scheduler_version > 1
+    if polls <= 2 or _scheduler_version <= 2 or _may_count:
+        return False
+    from lockstep import counting  # few programs need Python's parser
+
+    _may_count = counting.may_count()
+    return not _may_count
 
 
 def wait(for_input, due):
