@@ -276,7 +276,7 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .containsSubsequence(
             "quick runs    5 of 5 valid",
-            "\nINVALID  3d passes the checkers, but exceeds its limits",
+            "\nINVALID  3d passes the checkers, but exceeds the course's limits",
             "per operation (limit 30; ours ",
             "(OVER the limit of 400; ours ");
   }

@@ -104,7 +104,7 @@ final class ReportTest {
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
         .containsOnlyOnce("VALID")
-        .contains(": the run passes the checkers, but exceeds its limits")
+        .contains("passes the checkers, but exceeds its limits")
         .containsOnlyOnce("messages per operation below 1,000: kept")
         .containsOnlyOnce("stable latency, maximum below 0.5 ms: MISSED");
 

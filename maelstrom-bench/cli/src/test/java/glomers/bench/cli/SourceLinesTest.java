@@ -282,7 +282,10 @@ final class SourceLinesTest {
 
     assertThat(screen("handlers.go", "3d --no-quick --time-limit 1", "repeat"))
         .contains(
-            "exceeds its limits", "- " + place + " sent ", "and 4 times in all", "--> " + place);
+            "exceeds the course's limit",
+            "- " + place + " sent ",
+            "and 4 times in all",
+            "--> " + place);
   }
 
   @Test

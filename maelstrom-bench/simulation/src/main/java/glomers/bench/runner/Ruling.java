@@ -105,9 +105,14 @@ public sealed interface Ruling {
     return ofCheckers == Validity.VALID && !limits.areKept(metrics);
   }
 
-  /** Words the verdict of such a run for a subject, such as "the run" or "3d". */
+  /** Words the verdict of such a run for a subject, such as "The run". */
   static String describeOverLimit(String subject) {
-    return subject + " passes the checkers, but exceeds its limits";
+    return describeOverLimit(subject, "its");
+  }
+
+  /** Words that verdict with the owner of the limits, such as "the course's". */
+  static String describeOverLimit(String subject, String owner) {
+    return format("%s passes the checkers, but exceeds %s limits", subject, owner);
   }
 
   private static Ruling afterVerdict(List<RunAttempt> earlier, RunAttempt latest) {

@@ -70,7 +70,7 @@ record CheckOutcome(
       return id + " exceeds the course's limit on messages";
     }
     if (isOverLimit()) {
-      return Ruling.describeOverLimit(id);
+      return Ruling.describeOverLimit(id, "the course's");
     }
     String where =
         lastSpec().plan().isPresent()

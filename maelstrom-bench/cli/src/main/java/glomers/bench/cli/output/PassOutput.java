@@ -41,12 +41,7 @@ public record PassOutput(Terminal terminal, Limits limits) {
         new ArrayList<>(Summary.lines(report.title(), verdict, run.record(), terminal.hasColor()));
     if (validity != ofCheckers) {
       lines.set(
-          0,
-          validity.word(terminal.hasColor())
-              + "  "
-              + report.title()
-              + ": "
-              + Ruling.describeOverLimit("the run"));
+          0, validity.word(terminal.hasColor()) + "  " + Ruling.describeOverLimit(report.title()));
     }
 
     StoredRun stored = report.preview(new RunFolder(folder));
