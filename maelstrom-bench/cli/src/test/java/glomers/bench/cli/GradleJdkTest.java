@@ -26,6 +26,7 @@ final class GradleJdkTest {
     repository.write("build.gradle.kts", build);
     repository.write(
         "src/main/java/Echo.java", "class Echo { void main() { IO.print(\"echo_ok\"); } }");
+    repository.write("gradle.properties", "org.gradle.java.installations.fromEnv=JDK20,JDK21\n");
     repository.write("gradle/wrapper/gradle-wrapper.jar", "");
     repository.writeExecutable(
         "gradlew", "#!/bin/sh\necho \"on $JAVA_HOME with $* and $BENCH_JDK\"\nexit 1\n");
@@ -33,6 +34,7 @@ final class GradleJdkTest {
     Map<String, String> environment =
         Map.of(
             "JAVA_HOME", directory.resolve("jdk17").toString(),
+            "GRADLE_USER_HOME", directory.toString(),
             "XDG_CACHE_HOME", directory.resolve("cache").toString());
     return BenchCli.inOwnJvm(repository.root(), environment, "1 --no-store").err();
   }
@@ -48,9 +50,9 @@ final class GradleJdkTest {
   }
 
   @Test
-  void gradle_is_offered_the_jdk_of_the_bench_as_a_toolchain() throws Exception {
+  void gradle_is_offered_the_jdk_of_the_bench_beside_the_toolchains_of_the_user() throws Exception {
     assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }"))
-        .contains("/jdk17 with", "installations.fromEnv=BENCH_JDK", "and " + OWN_HOME);
+        .contains("/jdk17 with", "installations.fromEnv=JDK20,JDK21,BENCH_JDK", "and " + OWN_HOME);
   }
 
   @Test

@@ -46,6 +46,7 @@ enum JvmBuildTool {
               .map(SourceTree::code)
               .collect(Collectors.joining("\n"));
       Path report = Path.of(builder.output(module) + ".classpath");
+      String toolchains = toolchainVariables(root);
       List<String> command =
           List.of(
               wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
@@ -53,7 +54,8 @@ enum JvmBuildTool {
               "--init-script",
               builder.resource("class-path.gradle").toString(),
               "-Dorg.gradle.configuration-cache=false",
-              "-Porg.gradle.java.installations.fromEnv=BENCH_JDK", // a possible toolchain
+              "-P" + toolchains, // Gradle 8 reads this form, and Gradle 9 asks for the next
+              "-D" + toolchains,
               "-PmaelstromBenchModule=" + module,
               "-PmaelstromBenchReport=" + report,
               "maelstromBenchClassPath");
@@ -77,6 +79,9 @@ enum JvmBuildTool {
   private static final Pattern LISTED_DEPENDENCY =
       Pattern.compile(
           "(?m)^ +(?<coordinates>\\S+?):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
+
+  private static final Pattern TOOLCHAIN_VARIABLES =
+      Pattern.compile("(?m)^org.gradle.java.installations.fromEnv *=(.+)");
 
   private static final String ENABLE_PREVIEW = "--enable-preview";
 
@@ -177,6 +182,21 @@ enum JvmBuildTool {
       }
     }
     return poms;
+  }
+
+  /** Returns Gradle's list of variables that name a JDK, with the bench's JDK after the user's. */
+  private static String toolchainVariables(Path root) {
+    String home =
+        System.getenv()
+            .getOrDefault("GRADLE_USER_HOME", System.getProperty("user.home") + "/.gradle");
+    String properties =
+        SourceTree.text(
+            List.of(root.resolve("gradle.properties"), Path.of(home, "gradle.properties")));
+    return TOOLCHAIN_VARIABLES
+        .matcher(properties)
+        .results()
+        .map(list -> list.group(1).strip() + ",")
+        .collect(Collectors.joining("", "org.gradle.java.installations.fromEnv=", "BENCH_JDK"));
   }
 
   /** Returns the project's wrapper, which pins the tool's version, if the wrapper is complete. */
