@@ -40,13 +40,24 @@ end_build() {
   fi
 }
 
-# Succeeds if a source was saved after the file START and before the file END. In a list that is sorted by time, another name than
-# START then follows END. `find -cnewer` would be simpler, but BusyBox lacks it.
+# Succeeds if a source was saved after the file START and before the file END. `find -cnewer` would be simpler, but BusyBox lacks it.
 was_saved_between() {
   local start="$1" end="$2" sources="$3"
-  list_newest_first "$sources" "$start" "$end" |
-    grep -Fx -A 1 -e "$end" |               # keeps END and the next name, and separates such pairs with --
-    grep -Fxqv -e "$end" -e "$start" -e '--' # looks for any other line
+  list_newest_first "$sources" "$start" "$end" | has_line_between "$start" "$end"
+}
+
+# Succeeds if the input has a line between the lines ONE and OTHER. They may come in either order, because files with equal times are
+# sorted by name. The pair occurs once for each run of `ls`.
+has_line_between() {
+  local one="$1" other="$2" line markers=0
+  while IFS= read -r line; do
+    if [ "$line" = "$one" ] || [ "$line" = "$other" ]; then
+      markers=$((markers + 1))
+    elif [ $((markers % 2)) = 1 ]; then
+      return 0
+    fi
+  done
+  return 1
 }
 
 # Lists the files under PATHS and the remaining arguments by their status change time, which even `cp -p` and `mv` update.
