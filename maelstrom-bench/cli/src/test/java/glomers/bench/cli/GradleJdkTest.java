@@ -22,11 +22,15 @@ final class GradleJdkTest {
   @TempDir Path directory;
 
   private String start(String build) throws Exception {
+    return start(build, "");
+  }
+
+  private String start(String build, String properties) throws Exception {
     Repository repository = Repository.in(directory);
     repository.write("build.gradle.kts", build);
     repository.write(
         "src/main/java/Echo.java", "class Echo { void main() { IO.print(\"echo_ok\"); } }");
-    repository.write("gradle.properties", "org.gradle.java.installations.fromEnv=JDK20,JDK21\n");
+    repository.write("gradle.properties", properties);
     repository.write("gradle/wrapper/gradle-wrapper.jar", "");
     repository.writeExecutable(
         "gradlew", "#!/bin/sh\necho \"on $JAVA_HOME with $* and $BENCH_JDK\"\nexit 1\n");
@@ -49,9 +53,15 @@ final class GradleJdkTest {
     assertThat(start(build)).contains("/jdk17 with");
   }
 
-  @Test
-  void gradle_is_offered_the_jdk_of_the_bench_beside_the_toolchains_of_the_user() throws Exception {
-    assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }"))
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "org.gradle.java.installations.fromEnv=JDK20,JDK21\n",
+        "  org.gradle.java.installations.fromEnv: JDK20,\\\r\n    JDK21\r\n"
+      })
+  void gradle_is_offered_the_jdk_of_the_bench_beside_the_toolchains_of_the_user(String properties)
+      throws Exception {
+    assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }", properties))
         .contains("/jdk17 with", "installations.fromEnv=JDK20,JDK21,BENCH_JDK", "and " + OWN_HOME);
   }
 

@@ -2,12 +2,14 @@ package glomers.bench.project;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -80,8 +82,7 @@ enum JvmBuildTool {
       Pattern.compile(
           "(?m)^ +(?<coordinates>\\S+?):(?<file>/.*?)( \\(optional\\))?(\\e.*| -- module .*)?$");
 
-  private static final Pattern TOOLCHAIN_VARIABLES =
-      Pattern.compile("(?m)^org.gradle.java.installations.fromEnv *=(.+)");
+  private static final String TOOLCHAIN_VARIABLES = "org.gradle.java.installations.fromEnv";
 
   private static final String ENABLE_PREVIEW = "--enable-preview";
 
@@ -189,14 +190,21 @@ enum JvmBuildTool {
     String home =
         System.getenv()
             .getOrDefault("GRADLE_USER_HOME", System.getProperty("user.home") + "/.gradle");
-    String properties =
-        SourceTree.text(
-            List.of(root.resolve("gradle.properties"), Path.of(home, "gradle.properties")));
-    return TOOLCHAIN_VARIABLES
-        .matcher(properties)
-        .results()
-        .map(list -> list.group(1).strip() + ",")
-        .collect(Collectors.joining("", "org.gradle.java.installations.fromEnv=", "BENCH_JDK"));
+    return Stream.of(root, Path.of(home))
+        .map(directory -> properties(directory.resolve("gradle.properties")))
+        .flatMap(properties -> Stream.ofNullable(properties.getProperty(TOOLCHAIN_VARIABLES)))
+        .map(list -> list.strip() + ",")
+        .collect(Collectors.joining("", TOOLCHAIN_VARIABLES + "=", "BENCH_JDK"));
+  }
+
+  private static Properties properties(Path file) {
+    var properties = new Properties();
+    try (InputStream in = Files.newInputStream(file)) {
+      properties.load(in);
+    } catch (IOException | IllegalArgumentException _) {
+      // The file is optional, and Gradle itself reports one that is malformed.
+    }
+    return properties;
   }
 
   /** Returns the project's wrapper, which pins the tool's version, if the wrapper is complete. */
