@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * which the loop has been idle, up to a limit. Input ends the sleep early.
  *
  * <p>A loop that reads the clock is slowed down if it sleeps for at most two milliseconds. Any
- * other loop may measure time by counting its iterations. It is slowed down only if it spins
- * without sleeping, and the prelude's {@code counting.py} finds no counter in its source.
+ * other loop may measure time by counting its iterations. It is slowed down only if it does nothing
+ * but poll, which the prelude's {@code spinning.py} decides.
  *
  * <p>The limit is 20 ms, and only a single-threaded Python node is affected.
  */

@@ -215,28 +215,38 @@ final class LockstepProgramTest {
       delimiter = '|',
       value = {
         "while True | pass | true",
-        "for _ in iter(int, 1) | pass | true",
+        "while limit | if hooks: pass | true",
         "while True | if rounds % 2000 == 0: retry() | false",
         "while True | if rounds > limit: retry() | false",
         "while True | left[0] -= 1; left[0] or retry() | false",
-        "for _ in range(10 ** 9) | pass | false"
+        "while True | timer.tick() | false",
+        "while True | next(period) or retry() | false",
+        "while True | if random.random() < 0.0005: retry() | false",
+        "while True | seen += step | false",
+        "for _ in range(10 ** 9) | pass | false",
+        "for _ in period | pass | false"
       })
   void a_loop_that_spins_without_a_clock_is_slowed_down_unless_it_may_count(
       String loop, String timer, boolean isSlowed) throws IOException {
     String node =
         """
-        import json, select, sys
-        rounds, limit, left = 0, 2000, [2000]
+        import itertools, json, random, select, sys, timer
+        rounds, limit, left, hooks, seen, step = 0, 2000, [2000], [], 0, 1
+        period = itertools.cycle(range(2000))
         def retry():
             pass
         %s:
             rounds += 1
             %s
             if select.select([sys.stdin], [], [], 0)[0]:
+                if seen > limit:
+                    retry()
                 m = json.loads(sys.stdin.readline())
                 body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": rounds}
                 print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
         """;
+    Files.writeString(
+        folder.resolve("timer.py"), "polls = 0\ndef tick():\n    global polls\n    polls += 1\n");
     Path file =
         Files.writeString(folder.resolve("node.py"), String.format(Locale.ROOT, node, loop, timer));
     TestOptions options = TestOptions.defaults("unique-ids", 1).with("--time-limit 1 --rate 5");

@@ -11,7 +11,7 @@ import select
 import struct
 from types import MethodType
 
-from lockstep import blocked, origins
+from lockstep import blocked, origins, spinning
 
 NEVER = (1 << 63) - 1
 MAX_STEP_SECONDS = 5
@@ -37,7 +37,6 @@ at_begin = []  # what a node has to do first
 _said = bytearray()
 _earlier_looks = 0
 _scheduler_version = 1
-_may_count = False
 _is_ending = False
 _address = os.environ.pop("LOCKSTEP")
 starts_here = os.getcwd() == os.path.realpath(os.path.dirname(_address) + "/../start")  # rather than where a script has gone
@@ -191,16 +190,10 @@ def due_in(seconds):
 
 
 def is_polling() -> bool:
-    """Returns whether the program has polled in vain in this turn, and has either read the clock or spun without counting."""
-    global _may_count
+    """Returns whether the program has polled in vain in this turn, and has either read the clock or done nothing else."""
     if 0 < polls < looks - _earlier_looks:
         return _scheduler_version > 1
-    if polls <= 2 or _scheduler_version <= 2 or _may_count:
-        return False
-    from lockstep import counting  # few programs need Python's parser
-
-    _may_count = counting.may_count()
-    return not _may_count
+    return polls > 2 and _scheduler_version > 2 and spinning.only_polls()
 
 
 def wait(for_input, due):
@@ -215,6 +208,7 @@ def wait(for_input, due):
     if text:
         looks = 0
         unread.extend(text)
+        spinning.stop_tracing()
     polls, _earlier_looks = 0, looks
 
 
