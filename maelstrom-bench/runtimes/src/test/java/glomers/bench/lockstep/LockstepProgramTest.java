@@ -215,7 +215,7 @@ final class LockstepProgramTest {
       delimiter = '|',
       value = {
         "while True | pass | true",
-        "while limit | if hooks: pass | true",
+        "while limit | if len(hooks) > 0: pass | true",
         "while True | if rounds % 2000 == 0: retry() | false",
         "while True | if rounds > limit: retry() | false",
         "while True | left[0] -= 1; left[0] or retry() | false",
@@ -223,6 +223,7 @@ final class LockstepProgramTest {
         "while True | next(period) or retry() | false",
         "while True | if random.random() < 0.0005: retry() | false",
         "while True | seen += step | false",
+        "while True | timer.polls += 1 | false",
         "for _ in range(10 ** 9) | pass | false",
         "for _ in period | pass | false"
       })
@@ -239,11 +240,10 @@ final class LockstepProgramTest {
             rounds += 1
             %s
             if select.select([sys.stdin], [], [], 0)[0]:
-                if seen > limit:
-                    retry()
+                elapsed = seen - limit
                 m = json.loads(sys.stdin.readline())
-                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": rounds}
-                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": dict(body, id=rounds)}), flush=True)
         """;
     Files.writeString(
         folder.resolve("timer.py"), "polls = 0\ndef tick():\n    global polls\n    polls += 1\n");
@@ -257,6 +257,37 @@ final class LockstepProgramTest {
     assertThat(rounds < 1_000).isEqualTo(isSlowed);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "any(ready() for _ in range(5000))",
+        "while not ready() and next(ticks) < 5000: pass",
+        "list(filter(None, itertools.islice(polls(), 5000)))"
+      })
+  void a_loop_that_counts_in_the_line_of_its_poll_keeps_its_pace(String loop) throws IOException {
+    String node =
+        """
+        import itertools, json, select, sys, time
+        ticks = itertools.count()
+        def ready():
+            return select.select([sys.stdin], [], [], 0)[0]
+        def polls():
+            while True:
+                yield ready()
+        def reply(m):
+            body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+            print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        init = json.loads(sys.stdin.readline())
+        start = time.monotonic()
+        %s
+        assert time.monotonic() - start < 3
+        reply(init)
+        for line in sys.stdin:
+            reply(json.loads(line))
+        """;
+    simulate("node.py", String.format(Locale.ROOT, node, loop)).assertValid();
+  }
+
   @Test
   void a_plan_keeps_the_pace_at_which_its_spinning_loop_was_recorded() throws IOException {
     String node =
@@ -267,8 +298,8 @@ final class LockstepProgramTest {
             rounds += 1
             if select.select([sys.stdin], [], [], 0)[0]:
                 m = json.loads(sys.stdin.readline())
-                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": rounds}
-                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": dict(body, id=rounds)}), flush=True)
         """;
     LockstepProgram program = start(Files.writeString(folder.resolve("node.py"), node), false);
     TestOptions options = TestOptions.defaults("unique-ids", 1).with("--time-limit 1 --rate 5");

@@ -18,6 +18,7 @@ from lockstep import stacks
 _polling_lines: set[tuple[str, int]] = set()
 _idle_lines: set[tuple[str, int]] = set()
 
+# Once the loop has done more than poll, it keeps its pace for the rest of the run.
 _does_more = False
 _is_tracing = False
 _suspended_trace: Any = None
@@ -26,8 +27,10 @@ _suspended_trace: Any = None
 def only_polls() -> bool:
     """Returns whether the loop has done nothing but poll. The first call after an input starts the tracing, and returns False."""
     global _is_tracing, _suspended_trace
-    if _is_tracing or _does_more:
-        return _is_tracing
+    if _does_more:
+        return False
+    if _is_tracing:
+        return True
     for frame in filter(_is_traced, stacks.of_thread(sys._getframe())):
         _polling_lines.add((frame.f_code.co_filename, frame.f_lineno))
         frame.f_trace, frame.f_trace_lines = _trace, True
@@ -57,7 +60,7 @@ def _trace(frame: FrameType, event: str, _argument: object) -> Any:
     if event == "line" and line not in _idle_lines:
         _idle_lines.add(line)
         try:
-            _does_more = _may_count()
+            _does_more = any(_may_count(*idle_line) for idle_line in _idle_lines)
         except (OSError, SyntaxError, ValueError):
             _does_more = True  # the source is not available
         if _does_more:
@@ -65,28 +68,34 @@ def _trace(frame: FrameType, event: str, _argument: object) -> Any:
     return _trace
 
 
-def _may_count() -> bool:
-    """Returns whether the idle lines make another call, do arithmetic, iterate, or read a variable that they increment."""
-    nodes = [(file, line, node) for file, line in _idle_lines for node in _nodes_of(file) if getattr(node, "lineno", 0) == line]
-    read = {_name(node) for _, _, node in nodes if isinstance(getattr(node, "ctx", None), ast.Load)}
-    # A handler may also use the counter as its clock.
-    comparisons = [node for file in {file for file, _ in _idle_lines} for node in _nodes_of(file) if isinstance(node, ast.Compare)]
-    read |= {_name(part) for comparison in comparisons for part in ast.walk(comparison)}
-    return any(
-        (isinstance(node, ast.Call) and (file, line) not in _polling_lines)
-        or isinstance(node, ast.BinOp)
-        or (isinstance(node, ast.For) and (file, node.body[0].lineno) in _idle_lines)
-        or (isinstance(node, ast.AugAssign) and _name(node.target) in read)
-        for file, line, node in nodes
-    )
+def _may_count(file: str, line: int) -> bool:
+    """Returns whether an idle line makes a call besides the poll, or may count in another way."""
+    nodes = [node for node in _nodes_of(file) if getattr(node, "lineno", 0) == line]
+    calls = [node for node in nodes if _callee(node) not in (None, "len", "fileno")]
+    return len(calls) > (1 if (file, line) in _polling_lines else 0) or any(_may_be_step(file, node) for node in nodes)
+
+
+def _may_be_step(file: str, node: ast.AST) -> bool:
+    """Returns whether a node iterates, does arithmetic, or yields to a caller that may count in C, as itertools does."""
+    if isinstance(node, ast.For):
+        return (file, node.body[0].lineno) in _idle_lines  # a loop over an empty collection does nothing
+    if isinstance(node, ast.AugAssign):
+        return not (isinstance(node.target, ast.Name) and _is_only_printed(file, node.target.id))
+    return isinstance(node, (ast.BinOp, ast.Yield)) or hasattr(node, "generators")
+
+
+def _is_only_printed(file: str, variable: str) -> bool:
+    printed = {part for node in _nodes_of(file) if _callee(node) == "print" for part in ast.walk(node)}
+    reads = {node for node in _nodes_of(file) if isinstance(node, ast.Name) and node.id == variable and isinstance(node.ctx, ast.Load)}
+    return reads <= printed
+
+
+def _callee(node: ast.AST) -> str | None:
+    """Returns the name of the function or method that a node calls, or None if the node is no call."""
+    return getattr(node.func, "id", getattr(node.func, "attr", "")) if isinstance(node, ast.Call) else None
 
 
 @functools.lru_cache
 def _nodes_of(file: str) -> list[ast.AST]:
     with open(file, "rb") as source:
         return list(ast.walk(ast.parse(source.read())))
-
-
-def _name(node: ast.AST) -> str | None:
-    """Returns the name of a variable, of an attribute, or of the collection that a subscript selects from."""
-    return _name(node.value) if isinstance(node, ast.Subscript) else getattr(node, "id", None) or getattr(node, "attr", None)
