@@ -215,7 +215,7 @@ final class LockstepProgramTest {
       delimiter = '|',
       value = {
         "while True | pass | true",
-        "while limit | if len(hooks) > 0: pass | true",
+        "while limit | if len(hooks) > sys.stdin.fileno(): pass | true",
         "while True | if rounds % 2000 == 0: retry() | false",
         "while True | if rounds > limit: retry() | false",
         "while True | left[0] -= 1; left[0] or retry() | false",
@@ -224,6 +224,8 @@ final class LockstepProgramTest {
         "while True | if random.random() < 0.0005: retry() | false",
         "while True | seen += step | false",
         "while True | timer.polls += 1 | false",
+        "while True | seen = seen + 1 | false",
+        "while True | [hook for hook in left] | false",
         "for _ in range(10 ** 9) | pass | false",
         "for _ in period | pass | false"
       })
@@ -240,10 +242,12 @@ final class LockstepProgramTest {
             rounds += 1
             %s
             if select.select([sys.stdin], [], [], 0)[0]:
+                print(rounds, file=sys.stderr)
                 elapsed = seen - limit
                 m = json.loads(sys.stdin.readline())
                 body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": dict(body, id=rounds)}), flush=True)
+                body["id"] = globals()["rounds"]  # a plain read would make it a counter
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
         """;
     Files.writeString(
         folder.resolve("timer.py"), "polls = 0\ndef tick():\n    global polls\n    polls += 1\n");
@@ -262,12 +266,13 @@ final class LockstepProgramTest {
       strings = {
         "any(ready() for _ in range(5000))",
         "while not ready() and next(ticks) < 5000: pass",
-        "list(filter(None, itertools.islice(polls(), 5000)))"
+        "list(filter(None, itertools.islice(polls(), 5000)))",
+        "while net.ticks < 5000: net.poll()"
       })
   void a_loop_that_counts_in_the_line_of_its_poll_keeps_its_pace(String loop) throws IOException {
     String node =
         """
-        import itertools, json, select, sys, time
+        import itertools, json, net, select, sys, time
         ticks = itertools.count()
         def ready():
             return select.select([sys.stdin], [], [], 0)[0]
@@ -285,6 +290,16 @@ final class LockstepProgramTest {
         for line in sys.stdin:
             reply(json.loads(line))
         """;
+    Files.writeString(
+        folder.resolve("net.py"),
+        """
+        import select
+        ticks = 0
+        def poll():
+            global ticks
+            ticks += 1
+            return select.select([0], [], [], 0)[0]
+        """);
     simulate("node.py", String.format(Locale.ROOT, node, loop)).assertValid();
   }
 
@@ -299,7 +314,8 @@ final class LockstepProgramTest {
             if select.select([sys.stdin], [], [], 0)[0]:
                 m = json.loads(sys.stdin.readline())
                 body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": dict(body, id=rounds)}), flush=True)
+                body["id"] = globals()["rounds"]  # a plain read would make it a counter
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
         """;
     LockstepProgram program = start(Files.writeString(folder.resolve("node.py"), node), false);
     TestOptions options = TestOptions.defaults("unique-ids", 1).with("--time-limit 1 --rate 5");

@@ -1,7 +1,7 @@
 """Recognizes a spinning loop that does nothing but poll, by tracing the lines that it executes while no input arrives.
 
-Such a loop can be slowed down. Any other loop may measure time by counting its iterations, so that slowing it down would delay
-its retries, and fail a correct node.
+Such a loop can be slowed down, even if it tests conditions or increments a counter that it only logs. Any other loop may measure
+time by counting its iterations, so that slowing it down would delay its retries, and fail a correct node.
 """
 
 from __future__ import annotations
@@ -69,33 +69,35 @@ def _trace(frame: FrameType, event: str, _argument: object) -> Any:
 
 
 def _may_count(file: str, line: int) -> bool:
-    """Returns whether an idle line makes a call besides the poll, or may count in another way."""
-    nodes = [node for node in _nodes_of(file) if getattr(node, "lineno", 0) == line]
-    calls = [node for node in nodes if _callee(node) not in (None, "len", "fileno")]
-    return len(calls) > (1 if (file, line) in _polling_lines else 0) or any(_may_be_step(file, node) for node in nodes)
+    """Returns whether an idle line makes a call besides the poll, or may advance a counter. len() and fileno() change nothing."""
+    parts = [part for part in _syntax_of(file) if getattr(part, "lineno", 0) == line]
+    calls = [part for part in parts if isinstance(part, ast.Call) and _name(part.func) not in ("len", "fileno")]
+    return len(calls) > (1 if (file, line) in _polling_lines else 0) or any(_may_advance(file, part) for part in parts)
 
 
-def _may_be_step(file: str, node: ast.AST) -> bool:
-    """Returns whether a node iterates, does arithmetic, or yields to a caller that may count in C, as itertools does."""
-    if isinstance(node, ast.For):
-        return (file, node.body[0].lineno) in _idle_lines  # a loop over an empty collection does nothing
-    if isinstance(node, ast.AugAssign):
-        return not (isinstance(node.target, ast.Name) and _is_only_printed(file, node.target.id))
-    return isinstance(node, (ast.BinOp, ast.Yield)) or hasattr(node, "generators")
+def _may_advance(file: str, part: ast.AST) -> bool:
+    """Returns whether a part of a line iterates, does arithmetic, or yields to a caller that may count in C, as itertools does."""
+    if isinstance(part, ast.For):
+        return (file, part.body[0].lineno) in _idle_lines  # a loop over an empty collection does nothing
+    if isinstance(part, ast.AugAssign):
+        return not (isinstance(part.target, ast.Name) and _is_only_logged(file, part.target.id))
+    return isinstance(part, (ast.BinOp, ast.Yield)) or hasattr(part, "generators")
 
 
-def _is_only_printed(file: str, variable: str) -> bool:
-    printed = {part for node in _nodes_of(file) if _callee(node) == "print" for part in ast.walk(node)}
-    reads = {node for node in _nodes_of(file) if isinstance(node, ast.Name) and node.id == variable and isinstance(node.ctx, ast.Load)}
-    return reads <= printed
+def _is_only_logged(file: str, variable: str) -> bool:
+    """Returns whether a variable is read only to print it to STDERR. Other modules may read any variable outside the main script."""
+    syntax = _syntax_of(file)
+    logs = [part for part in syntax if isinstance(part, ast.Call) and any(_name(word.value) == "stderr" for word in part.keywords)]
+    reads = {part for part in syntax if isinstance(part, ast.Name) and part.id == variable and isinstance(part.ctx, ast.Load)}
+    is_main = file == getattr(sys.modules["__main__"], "__file__", None)
+    return is_main and reads <= {part for log in logs for part in ast.walk(log)}
 
 
-def _callee(node: ast.AST) -> str | None:
-    """Returns the name of the function or method that a node calls, or None if the node is no call."""
-    return getattr(node.func, "id", getattr(node.func, "attr", "")) if isinstance(node, ast.Call) else None
+def _name(part: ast.AST) -> str | None:
+    return getattr(part, "id", None) or getattr(part, "attr", None)
 
 
 @functools.lru_cache
-def _nodes_of(file: str) -> list[ast.AST]:
+def _syntax_of(file: str) -> list[ast.AST]:
     with open(file, "rb") as source:
         return list(ast.walk(ast.parse(source.read())))
