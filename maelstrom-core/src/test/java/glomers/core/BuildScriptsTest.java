@@ -59,7 +59,17 @@ class BuildScriptsTest {
       write(module + "/src/main/resources/old.txt", "");
       write(module + "/src/test/java/NodeTest.java", "");
     }
+    // A parent POM that has the time of the build's start would count as saved during the build.
+    writeLaterThan(write("tick", ""), "tock");
     build(/* isStrict= */ false);
+  }
+
+  /** Writes an empty file until its time follows that of another, however coarse the clock is. */
+  private void writeLaterThan(Path earlier, String name) throws IOException {
+    FileTime time = Files.getLastModifiedTime(earlier);
+    while (Files.getLastModifiedTime(write(name, "")).compareTo(time) <= 0) {
+      Thread.onSpinWait();
+    }
   }
 
   /** Runs Maven's first step, and returns the outputs that it has discarded. */
@@ -122,11 +132,7 @@ class BuildScriptsTest {
   @Test
   void an_edit_that_is_undone_during_a_build_discards_the_output_next_time() throws Exception {
     discard(false);
-    FileTime start = Files.getLastModifiedTime(root.resolve("echo/target/main.cksum.start"));
-    Path source = root.resolve("echo/src/main/java/Node.java");
-    while (Files.getLastModifiedTime(Files.writeString(source, "")).compareTo(start) <= 0) {
-      Thread.onSpinWait(); // the file system's clock may be coarse
-    }
+    writeLaterThan(root.resolve("echo/target/main.cksum.start"), "echo/src/main/java/Node.java");
     compile();
 
     assertThat(discard(false)).contains(ECHO_CLASS);
