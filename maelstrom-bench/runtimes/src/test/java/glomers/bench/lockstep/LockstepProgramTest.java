@@ -225,6 +225,7 @@ final class LockstepProgramTest {
         "while True | seen += step | false",
         "while True | timer.polls += 1 | false",
         "while True | seen = seen + 1 | false",
+        "while True | sent += 1 | false",
         "while True | [hook for hook in left] | false",
         "for _ in range(10 ** 9) | pass | false",
         "for _ in period | pass | false"
@@ -234,7 +235,7 @@ final class LockstepProgramTest {
     String node =
         """
         import itertools, json, random, select, sys, timer
-        rounds, limit, left, hooks, seen, step = 0, 2000, [2000], [], 0, 1
+        rounds, limit, left, hooks, seen, sent, step = 0, 2000, [2000], [], 0, 0, 1
         period = itertools.cycle(range(2000))
         def retry():
             pass
@@ -243,10 +244,11 @@ final class LockstepProgramTest {
             %s
             if select.select([sys.stdin], [], [], 0)[0]:
                 print(rounds, file=sys.stderr)
+                print(end="" * sent)
                 elapsed = seen - limit
                 m = json.loads(sys.stdin.readline())
                 body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-                body["id"] = globals()["rounds"]  # a plain read would make it a counter
+                body["id"] = globals()["rounds"]  # a direct read would prevent the slowdown
                 print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
         """;
     Files.writeString(
@@ -269,7 +271,8 @@ final class LockstepProgramTest {
         "list(filter(None, itertools.islice(polls(), 5000)))",
         "while net.ticks < 5000: net.poll()"
       })
-  void a_loop_that_counts_in_the_line_of_its_poll_keeps_its_pace(String loop) throws IOException {
+  void a_loop_that_counts_in_the_line_or_the_function_of_its_poll_keeps_its_pace(String loop)
+      throws IOException {
     String node =
         """
         import itertools, json, net, select, sys, time
@@ -314,7 +317,7 @@ final class LockstepProgramTest {
             if select.select([sys.stdin], [], [], 0)[0]:
                 m = json.loads(sys.stdin.readline())
                 body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-                body["id"] = globals()["rounds"]  # a plain read would make it a counter
+                body["id"] = globals()["rounds"]  # a direct read would prevent the slowdown
                 print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
         """;
     LockstepProgram program = start(Files.writeString(folder.resolve("node.py"), node), false);

@@ -85,7 +85,7 @@ def _may_advance(file: str, part: ast.AST) -> bool:
 
 
 def _is_only_logged(file: str, variable: str) -> bool:
-    """Returns whether a variable is read only to print it to STDERR. Other modules may read any variable outside the main script."""
+    """Returns whether the main script reads a variable only to print it to STDERR. The variable of any other module may be imported."""
     syntax = _syntax_of(file)
     logs = [part for part in syntax if isinstance(part, ast.Call) and any(_name(word.value) == "stderr" for word in part.keywords)]
     reads = {part for part in syntax if isinstance(part, ast.Name) and part.id == variable and isinstance(part.ctx, ast.Load)}
