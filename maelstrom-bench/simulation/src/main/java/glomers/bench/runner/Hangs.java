@@ -7,7 +7,7 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.verdict.Diagnostic;
-import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.RunDiagnostics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.util.HashMap;
@@ -73,6 +73,6 @@ final class Hangs {
     RunVerdict verdict = run.verdict().withoutWarning(Diagnostic.UNANSWERED_CALL);
     return new CheckedRun(
         run.record().withUnanswered(new Unanswered(unanswered.request(), confirmed)),
-        confirmed.map(RunChecker::warningOf).map(verdict::with).orElse(verdict));
+        confirmed.map(RunDiagnostics::warningOf).map(verdict::with).orElse(verdict));
   }
 }

@@ -26,20 +26,11 @@ import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
-import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
-import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.network.Traffic;
-import glomers.bench.node.log.DataRace;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
-import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.recording.Unanswered;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.Seconds;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.Promises.Durability;
@@ -59,14 +50,6 @@ import java.util.function.Predicate;
 /**
  * Computes the verdict of a run from its record. Every command, the site and JUnit tests use this
  * function, whether the run has just ended or was read from its files.
- *
- * <p>A reply to a client that has timed out is a risk on Maelstrom. Its warning is omitted with
- * {@code --retry} or {@code --patience}. Pauses and clock faults delay the timers of any program,
- * so a run with either keeps its plain headline.
- *
- * <p>A message to another node or a service before all nodes have replied to {@code init} gets only
- * a remark, because Maelstrom's own demos send that early. The first node may already use the
- * services.
  */
 public final class RunChecker {
 
@@ -74,6 +57,7 @@ public final class RunChecker {
   private final Workload workload;
   private final RunRecord run;
   private final List<Operation> history;
+  private final RunDiagnostics wording;
   private final Consumer<String> progress;
   private final Map<String, Map<String, Object>> results = new LinkedHashMap<>();
   private final List<Diagnostic> diagnostics = new ArrayList<>();
@@ -86,6 +70,7 @@ public final class RunChecker {
     this.workload = Workloads.create(options);
     this.run = run;
     this.history = run.checkedHistory();
+    this.wording = new RunDiagnostics(run, workload);
     this.progress = progress;
   }
 
@@ -104,11 +89,11 @@ public final class RunChecker {
   }
 
   private RunVerdict check(boolean isBrief) {
-
     Predicate<Operation> isMaelstroms = this::isMaelstroms;
-    results.put("net", networkMetrics((int) history.stream().filter(isMaelstroms).count()));
-    reportProtocolErrors();
-    reportDataRaces();
+    int operations = (int) history.stream().filter(isMaelstroms).count();
+    results.put("net", NetworkMetrics.of(run.network(), operations));
+    diagnostics.addAll(wording.protocolErrors());
+    wording.dataRace().ifPresent(diagnostics::add);
     check("performance", new PerformanceChecker());
     if (run.network().all().sendCount() == 0) {
       check("content", new ContentChecker()); // an imported history may have nothing to check
@@ -337,8 +322,7 @@ public final class RunChecker {
       diagnostics.clear();
       diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
       // The trace shows such messages under their real sender, unlike the nodes' own logs.
-      ProtocolError.Kind alias = ProtocolError.Kind.ALIAS;
-      run.network().error(alias).ifPresent(error -> diagnostics.add(risk(alias, error)));
+      wording.risk(ProtocolError.Kind.ALIAS).ifPresent(diagnostics::add);
     } else if (smallMachine.isPresent()) {
       validities.replaceAll((rules, validity) ->
           validity.isFailure() && SmallMachine.dependOnSpeed(anomalies, rules)
@@ -347,11 +331,8 @@ public final class RunChecker {
     }
     smallMachine.ifPresent(diagnostics::add);
     if (validities.get(options.demands().rules()) == Validity.VALID) {
-      run.finalState()
-          .unanswered()
-          .request()
-          .ifPresentOrElse(this::reportUnanswered, this::reportTimeout);
-      run.finalState().unanswered().call().map(RunChecker::warningOf).ifPresent(diagnostics::add);
+      wording.unansweredRequest().ifPresent(diagnostics::add);
+      wording.unansweredCall().ifPresent(diagnostics::add);
     }
     run.violations().stream()
         .filter(RunChecker::isNondeterminism)
@@ -387,195 +368,13 @@ public final class RunChecker {
     return isUndecided ? Validity.UNKNOWN : Validity.INVALID;
   }
 
-  // -------------------------------------------------------------------------------------- messages
-
   private void diagnostic(Diagnostic.Kind kind, String sentence) {
     diagnostics.add(new Diagnostic(kind, sentence));
-  }
-
-  private void reportUnanswered(Unanswered.Request request) {
-    Operation operation = run.operation(request.operation());
-    boolean showsInput = request.type().equals(operation.name()) && !operation.input().isNull();
-    String description =
-        PlainText.format(
-            "c%d sent %s%s to %s at %s, and %s",
-            operation.process(),
-            request.type(),
-            showsInput ? " " + JsonSummary.brief(operation.input()) : "",
-            request.node(),
-            Seconds.of(request.sentNanos()),
-            run.isKnownToBeFaultFree()
-                ? "timed out without a reply, in a run without faults"
-                : "still had no reply at the end of the run");
-    diagnostics.add(Diagnostic.warning(Diagnostic.NO_REPLY, description));
-  }
-
-  /**
-   * Warns of a timeout that no fault explains, unless its late reply is already reported as a risk.
-   */
-  private void reportTimeout() {
-    boolean isReported =
-        !workload.keepsClients()
-            && run.network().errors().keySet().stream().anyMatch(ProtocolError.Kind::isLateReply);
-    if (run.isKnownToBeFaultFree() && !isReported) {
-      history.stream()
-          .filter(Timeouts::hasTimedOut)
-          .findFirst()
-          .map(one ->
-              new Unanswered.Request(one.index(), one.name(), one.node(), one.invokedNanos()))
-          .ifPresent(this::reportUnanswered);
-    }
-  }
-
-  public static Diagnostic warningOf(Unanswered.Call call) {
-    String description =
-        PlainText.format(
-            "at the end of the run, %s was still resending %,d different %s requests to %s. They arrived, but no reply named one in in_reply_to%s",
-            call.src(),
-            call.count(),
-            call.type().isEmpty() ? "untyped" : call.type(),
-            call.dest(),
-            call.isConfirmed() ? "" : ". Ignore this if they need no reply");
-    return Diagnostic.warning(Diagnostic.UNANSWERED_CALL, description);
-  }
-
-  private void reportDataRaces() {
-    List<DataRace> races = run.logs().races();
-    if (!races.isEmpty()) {
-      String others = races.size() == 1 ? "" : " (and " + (races.size() - 1) + " more)";
-      // A race of the setup has its own type, so that it cannot stand for the races of other runs.
-      diagnostics.add(
-          Diagnostic.warning(
-              races.getFirst().isWithSetup() ? "setup-race" : DataRace.WARNING,
-              "a node's log reports a data race between " + races.getFirst().describe() + others));
-    }
-  }
-
-  /** Adds remarks on protocol errors that fail a run on Maelstrom but not on this bench. */
-  private void reportProtocolErrors() {
-    // Report late replies only if each request is delivered once, as on Maelstrom. Otherwise, a
-    // late reply may be the reply to a retry.
-    boolean canBeLate =
-        !workload.keepsClients()
-            && options.adversity().linkFaults().retryProbability() == 0
-            && options.load().patienceSeconds().isEmpty();
-    for (ProtocolError.Kind kind : ProtocolError.Kind.values()) {
-      if (!kind.isLateReply() || canBeLate) {
-        run.network().error(kind).ifPresent(error -> diagnostics.add(risk(kind, error)));
-      }
-    }
-  }
-
-  private Diagnostic risk(ProtocolError.Kind kind, ProtocolError error) {
-    boolean isUnavoidable =
-        kind == ProtocolError.Kind.DELAYED_REQUEST
-            || kind == ProtocolError.Kind.LATE && causeOfLateTimers().isPresent();
-    return new Diagnostic(
-        Diagnostic.Kind.RISKY_ON_MAELSTROM,
-        sentence(kind, error),
-        isUnavoidable ? "" : Diagnostic.typeOfRisk(kind));
-  }
-
-  /** Describes the fault that can delay a node's timers, so that no program could reply in time. */
-  private Optional<String> causeOfLateTimers() {
-    List<NemesisKind> faults =
-        run.faults().stream()
-            .filter(fault -> fault.isStart() && !fault.nodes().isEmpty())
-            .map(FaultEvent::kind)
-            .toList();
-    if (faults.contains(NemesisKind.PAUSE)) {
-      return Optional.of("This happens whenever a node is paused for more than 5 s");
-    }
-    if (faults.contains(NemesisKind.CLOCK)) {
-      return Optional.of("A slow clock can cause this, and Maelstrom has no clock faults");
-    }
-    return Optional.empty();
-  }
-
-  private String sentence(ProtocolError.Kind kind, ProtocolError error) {
-    String node = error.node();
-    String stops = "Maelstrom would then stop reading the output of " + node + ". ";
-    return switch (kind) {
-      case EARLY ->
-          PlainText.format(
-              "%s sent %s a message before all nodes had answered init. Maelstrom accepts that, unless it has not started the receiver yet",
-              node, error.object());
-      case LATE -> {
-        String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
-        String advice =
-            causeOfLateTimers().orElse("Reply within 5 s minus --latency, or not at all");
-        yield node
-            + " answered "
-            + error.object()
-            + " after its timeout"
-            + count
-            + ". "
-            + stops
-            + advice;
-      }
-      case DELAYED_REQUEST ->
-          PlainText.format(
-              "A request of %s timed out because it had waited behind a slow message to %s. On Maelstrom, such latencies can fail a correct program",
-              error.object(), node);
-      case TWICE ->
-          PlainText.format(
-              "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves",
-              node, stops);
-      case UNREAD ->
-          PlainText.format(
-              "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s",
-              node, error.object());
-      case ALIAS ->
-          PlainText.format(
-              "%s sent a message under the name %s%s. As on Maelstrom, \"src\" decides which latency and partitions apply, and a message under a client's name is not counted in the messages per operation",
-              node,
-              error.object(),
-              error.count() == 1
-                  ? ""
-                  : PlainText.format(
-                      " (%,d messages had another name than their node's)", error.count()));
-      case SHARED_FILE ->
-          PlainText.format(
-              "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name",
-              node, error.object());
-    };
   }
 
   /** Returns whether Maelstrom would also have invoked this operation. */
   private boolean isMaelstroms(Operation operation) {
     return operation.finalRound() == 0
         || operation.finalRound() == 1 && workload.isFinalPhaseMaelstroms();
-  }
-
-  private Map<String, Object> networkMetrics(int operations) {
-    Traffic network = run.network();
-    Map<String, Object> metrics = new LinkedHashMap<>();
-    metrics.put("valid", true);
-    metrics.put("all", counts(network.all(), operations));
-    metrics.put("clients", counts(network.clients(), 0));
-    metrics.put("servers", counts(network.servers(), operations));
-    metrics.put("dropped-by-partition-count", network.missedCount(Fate.CUT));
-    metrics.put("lost-count", network.missedCount(Fate.LOST));
-    metrics.put("undeliverable-count", network.missedCount(Fate.GONE));
-    return metrics;
-  }
-
-  private static Map<String, Object> counts(Counts counts, int operations) {
-    Map<String, Object> metrics = new LinkedHashMap<>();
-    metrics.put("send-count", counts.sendCount());
-    metrics.put("recv-count", counts.receiveCount());
-    metrics.put("msg-count", counts.sendCount());
-    // Maelstrom counts messages, but not their sizes.
-    boolean hasSizes = counts.byteCount() > 0 || counts.sendCount() == 0;
-    if (hasSizes) {
-      metrics.put("byte-count", counts.byteCount());
-    }
-    if (operations > 0) {
-      metrics.put("msgs-per-op", (double) counts.sendCount() / operations);
-    }
-    if (operations > 0 && hasSizes) {
-      metrics.put("bytes-per-op", (double) counts.byteCount() / operations);
-    }
-    return metrics;
   }
 }

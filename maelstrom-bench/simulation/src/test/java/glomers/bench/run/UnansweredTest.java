@@ -17,7 +17,7 @@ import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.Tally;
 import glomers.bench.shrink.Shrunk;
-import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.RunDiagnostics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -191,7 +191,8 @@ final class UnansweredTest {
     assertThat(warnings("broadcast", PARTITIONS, retries(false)).get("unanswered-call"))
         .containsPattern("n\\d was still resending \\d+ different share requests to n\\d")
         .doesNotContain("Ignore this");
-    assertThat(RunChecker.warningOf(new Unanswered.Call("share", "n0", "n1", 3, false)).sentence())
+    assertThat(
+            RunDiagnostics.warningOf(new Unanswered.Call("share", "n0", "n1", 3, false)).sentence())
         .endsWith("Ignore this if they need no reply");
     assertThat(warnings("broadcast", PARTITIONS, retries(true))).isEmpty();
   }
