@@ -93,6 +93,8 @@ final class StoredRecords {
     ObjectNode json =
         isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
+    // The stored placeholder has the shape of its release, and origins.json replaces it anyway.
+    json.set("origins", Json.tree(Origins.NONE));
     upgrade(json, run);
     RunRecord record = Json.convert(json, RunRecord.class);
     return record
@@ -102,7 +104,6 @@ final class StoredRecords {
 
   /** Adds the components that earlier releases did not record. */
   private static void upgrade(ObjectNode record, StoredRun run) {
-    record.putIfAbsent("origins", Json.tree(Origins.NONE));
     record.putIfAbsent("unanswered", Json.tree(Unanswered.NONE));
     if (record.path("unanswered").path("call") instanceof ObjectNode call) {
       call.putIfAbsent("isConfirmed", call.booleanNode(false));
