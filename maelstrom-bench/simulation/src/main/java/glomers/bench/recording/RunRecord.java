@@ -367,13 +367,6 @@ public record RunRecord(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Runaway> runaway,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LastStep> lastStep) {
 
-    /** Accepts the records of earlier releases, in which only the sentence identifies a storm. */
-    public Failure {
-      if (!isCrash && sentence.startsWith("the simulation was aborted at ")) {
-        runaway = Optional.of(Runaway.STORM);
-      }
-    }
-
     public Failure(boolean isCrash, String sentence, String ended) {
       this(isCrash, sentence, ended, Optional.empty(), Optional.empty());
     }

@@ -50,6 +50,9 @@ final class StoredRecords {
   private static final Set<String> NEED_COMPLETE_RECORD =
       Set.of(Violation.NOT_REPEATABLE, Violation.FAILED_RETRY, "invariant");
 
+  /** Identifies a storm in the records of releases that stored no {@code runaway}. */
+  private static final String OLD_STORM_SENTENCE = "the simulation was aborted at ";
+
   /** Keeps the files of different releases comparable line by line. Further keys follow these. */
   private static final String KEY_ORDER =
       "options history faults messages omittedMessages majorities sides memoryLosses waiting "
@@ -104,6 +107,10 @@ final class StoredRecords {
 
   /** Adds the components that earlier releases did not record. */
   private static void upgrade(ObjectNode record, StoredRun run) {
+    if (record.path("failure") instanceof ObjectNode failure
+        && failure.path("sentence").asString("").startsWith(OLD_STORM_SENTENCE)) {
+      failure.set("runaway", Json.tree(RunRecord.Runaway.STORM));
+    }
     record.putIfAbsent("unanswered", Json.tree(Unanswered.NONE));
     if (record.path("unanswered").path("call") instanceof ObjectNode call) {
       call.putIfAbsent("isConfirmed", call.booleanNode(false));

@@ -261,6 +261,24 @@ final class StoredRecordsTest {
   }
 
   @Test
+  void a_storm_of_an_earlier_release_is_recognized_by_its_sentence() throws IOException {
+    CheckedRun run =
+        CheckedRun.recorded(
+            BuggyNodes.test("echo", 1, "--rate 5", node -> node.on("echo", _ -> node.print("hi"))));
+    new RunReport("title", "command", true, run).write(RunFolder.at(folder));
+    StoredRun stored = StoredRun.read(folder);
+    assertThat(stored.record(run.options()).isRunaway()).isFalse();
+
+    stored
+        .results()
+        .withObjectProperty(StoredRecords.KEY)
+        .withObjectProperty("failure")
+        .put("sentence", "the simulation was aborted at 2 s, after 900,000 messages");
+
+    assertThat(stored.record(run.options()).isRunaway()).isTrue();
+  }
+
+  @Test
   void an_unanswered_call_of_an_earlier_release_is_not_confirmed() throws IOException {
     CheckedRun run =
         CheckedRun.recorded(
