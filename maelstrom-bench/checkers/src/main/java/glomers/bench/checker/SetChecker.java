@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * <p>It also checks that no read contains a duplicate, a value that was never added, or a value
  * whose addition was refused; that a node's reads contain every value that the node acknowledged or
  * returned earlier; and that each node's final read contains every acknowledged value. Maelstrom
- * only requires each value to be in the last read of any node.
+ * only requires each value to be in the last read of the run, which any node may serve.
  *
  * @param addition the workload's names for the add operation
  * @param nodes all nodes, each of which must reply to a final read
@@ -149,6 +149,20 @@ public record SetChecker(
     }
   }
 
+  /** Returns the read that was invoked later. The first argument may be null. */
+  private static Operation lastInvoked(Operation previous, Operation read) {
+    return previous == null || previous.index() < read.index() ? read : previous;
+  }
+
+  /**
+   * Returns whether a read began before another. Maelstrom starts its final reads one by one, in an
+   * arbitrary order. The bench starts them at the same instant, so none of them precedes another.
+   */
+  private static boolean beganBefore(Operation read, Operation other) {
+    return read.index() < other.index()
+        && !(read.isFinal() && read.invokedNanos() == other.invokedNanos());
+  }
+
   /** A value that a client tried to add, tracked as in Jepsen's {@code set-full}. */
   private static final class Element {
     private Operation addition;
@@ -158,8 +172,8 @@ public record SetChecker(
      */
     private Operation known;
 
-    /** The index of the last-invoked read that returned the value, or -1. */
-    private int lastPresent = -1;
+    /** The last-invoked read that returned the value, or null. */
+    private Operation lastPresent;
 
     /** The last-invoked read that lacked the value, or null. */
     private Operation lastAbsent;
@@ -194,7 +208,7 @@ public record SetChecker(
 
     /** Returns whether there is a point in time after which every read returned the value. */
     boolean isStable() {
-      return lastPresent > (lastAbsent == null ? -1 : lastAbsent.index());
+      return lastPresent != null && (lastAbsent == null || beganBefore(lastAbsent, lastPresent));
     }
 
     /**
@@ -279,12 +293,11 @@ public record SetChecker(
       for (Element element : elements.values()) {
         if (element.reader == read) {
           element.known(read, isKeptThere);
-          element.lastPresent = Math.max(element.lastPresent, read.index());
+          element.lastPresent = lastInvoked(element.lastPresent, read);
           element.firstReads[node] =
               element.firstReads[node] == null ? read : element.firstReads[node];
         } else {
-          boolean isLater = element.lastAbsent == null || element.lastAbsent.index() < read.index();
-          element.lastAbsent = isLater ? read : element.lastAbsent;
+          element.lastAbsent = lastInvoked(element.lastAbsent, read);
           if (nodesKeepTheirMemory) {
             checkMemory(element, node, read);
           }

@@ -3,6 +3,7 @@ package glomers.bench.checker;
 import static glomers.bench.fixture.Verdicts.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.Histories;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
@@ -107,6 +108,17 @@ final class SetRulesTest {
 
     assertThat(findings(checker.check(ShortHistories.parse("n1 []; n0 +7; n1 []"))))
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, incomplete-node* lost", "11, incomplete-node*"})
+  void each_of_the_reads_that_begin_together_counts_as_the_last(long millis, String expected) {
+    Histories history = new Histories();
+    history.add("n1", "add", "7", 0, Operation.Outcome.OK, 5, "7", false);
+    history.finalRead(1, "n0", 10, 15, "[]");
+    history.finalRead(1, "n1", millis, 15, "[7]");
+
+    assertThat(findings(CHECKER.check(history.list()))).isEqualTo(expected);
   }
 
   @Test

@@ -58,9 +58,14 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Metric.
    */
   private static List<Metric.Row> costs(RunVerdict verdict) {
     List<Metric.Row> rows = Limits.NONE.rows(verdict.metrics());
+    Metric median = Metric.STABLE_MEDIAN;
+    if (verdict.anomalyCounts().containsKey("lost") && median.of(verdict.metrics()).isEmpty()) {
+      // Every value was lost, so none has a latency.
+      rows.add(new Metric.Row(median.title(), Metric.Row.NOT_MEASURED, "", true, median.meaning()));
+    }
     if (verdict.validity() != Validity.VALID) {
       rows.replaceAll(row ->
-          row.name().equals(Metric.STABLE_MEDIAN.title())
+          row.name().equals(median.title())
               ? new Metric.Row(row.name(), "never", row.limit(), row.isKept(), row.meaning())
               : row);
     }

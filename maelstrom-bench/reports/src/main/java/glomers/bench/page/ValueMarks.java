@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
  * The values of a replicated set, grouped as the latency plot marks them.
  *
  * @param stable the values that every node had in its last read
- * @param incomplete the values that some node lacked in its last read. Jepsen still counts them as
- *     stable, because the very last read contains them
+ * @param incomplete the values that some node lacked in its last read. In a run of Maelstrom, they
+ *     still count as stable if the very last read contains them
  * @param lost the values that the checker reports as lost
  */
 record ValueMarks(List<Mark> stable, List<Mark> incomplete, List<Mark> lost) {

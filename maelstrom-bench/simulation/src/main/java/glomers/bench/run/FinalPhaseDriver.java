@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import java.util.function.LongSupplier;
 import glomers.bench.engine.Chance;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
@@ -114,7 +115,11 @@ final class FinalPhaseDriver {
           step(worker, questions, ended);
         };
     if (questions.next(ended, run.elapsedNanos() - startNanos).orElse(null) instanceof Step step) {
-      run.loop.after(step.delayNanos(), () -> worker.invoke(step.invocation(), round, onEnd));
+      // A round's first reads begin at one instant, on the real clock too, so each counts as last.
+      LongSupplier invokedNanos =
+          ended.isEmpty() && step.delayNanos() == 0 ? () -> startNanos : run::elapsedNanos;
+      run.loop.after(
+          step.delayNanos(), () -> worker.invoke(step.invocation(), round, invokedNanos, onEnd));
     } else if (--atWork == 0) {
       endRound();
     }

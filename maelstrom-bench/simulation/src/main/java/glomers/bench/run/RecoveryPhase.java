@@ -13,7 +13,6 @@ import glomers.bench.verdict.RunChecker;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -57,10 +56,6 @@ final class RecoveryPhase {
   private final ActiveRun run;
   private final WorkloadKind kind;
   private final List<Worker> workers;
-
-  /** The workers in the order in which they start their final reads. */
-  private final List<Worker> readers;
-
   private final long spanNanos;
   private final long startNanos;
   private final BackgroundTraffic traffic;
@@ -76,7 +71,6 @@ final class RecoveryPhase {
     this.run = run;
     this.kind = WorkloadKind.of(run.options);
     this.workers = workers;
-    this.readers = new ArrayList<>(workers);
     this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
     this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
     this.traffic = new BackgroundTraffic(run.nodes(), run.spec.isSimulated());
@@ -89,12 +83,10 @@ final class RecoveryPhase {
     traffic.reset();
     run.readFinally(
         reads,
-        readers,
-        () -> {
-          Optional<Verdict> verdict = checkConvergence();
-          verdict.ifPresent(this::letIncompleteNodeReadLast);
-          repeatLater(reads, first, verdict.map(this::obstacle).orElse(Obstacle.NONE));
-        });
+        workers,
+        () ->
+            repeatLater(
+                reads, first, checkConvergence().map(this::obstacle).orElse(Obstacle.NONE)));
   }
 
   private void repeatLater(FinalPhase reads, int first, Obstacle obstacle) {
@@ -152,23 +144,6 @@ final class RecoveryPhase {
     } catch (RuntimeException e) {
       return Optional.empty(); // the check of the whole run reports this error
     }
-  }
-
-  /**
-   * Maelstrom calls a value lost only if the very last read lacks it, and its final reads start in
-   * an arbitrary order. This method chooses the order for a repetition, so that an incomplete node
-   * cannot pass by luck.
-   */
-  private void letIncompleteNodeReadLast(Verdict verdict) {
-    verdict.anomalies().stream()
-        .filter(one -> one.type().equals("incomplete-node"))
-        .filter(_ -> !verdict.anomalyCounts().containsKey("lost"))
-        .findFirst()
-        .map(one -> workers.get(run.options.nodes().indexOf(one.operations().getLast().node())))
-        .ifPresent(reader -> {
-          readers.remove(reader);
-          readers.add(reader);
-        });
   }
 
   private Obstacle obstacle(Verdict verdict) {

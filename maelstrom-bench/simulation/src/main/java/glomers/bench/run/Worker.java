@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import java.util.function.LongSupplier;
 import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
@@ -72,11 +73,20 @@ final class Worker {
    * @param finalRound its round in the final phase; 0 outside that phase
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-    waiting.add(() ->
-        runClientCode(
-            invocation,
-            () ->
-                run.workload.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd))));
+    invoke(invocation, finalRound, run::elapsedNanos, onEnd);
+  }
+
+  /**
+   * Executes an operation after the earlier ones have completed.
+   *
+   * @param invokedNanos supplies the time at which the history records the invocation
+   */
+  void invoke(
+      Invocation invocation, int finalRound, LongSupplier invokedNanos, Consumer<Operation> onEnd) {
+    waiting.add(() -> {
+      var operation = new OpenOperation(invocation, finalRound, invokedNanos.getAsLong(), onEnd);
+      runClientCode(invocation, () -> run.workload.invoke(invocation, operation));
+    });
     invokeNext();
   }
 
@@ -121,7 +131,7 @@ final class Worker {
     private final int finalRound;
     private final Consumer<Operation> onEnd;
     private final int index = run.beginOperation(this::unfinished);
-    private final long invokedNanos = run.elapsedNanos();
+    private final long invokedNanos;
     private final long timeoutNanos = run.workload.callTimeout().toNanos();
     private JsonNode input;
 
@@ -135,10 +145,12 @@ final class Worker {
 
     private int requests;
 
-    OpenOperation(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
+    OpenOperation(
+        Invocation invocation, int finalRound, long invokedNanos, Consumer<Operation> onEnd) {
       this.invocation = invocation;
       this.input = invocation.input();
       this.finalRound = finalRound;
+      this.invokedNanos = invokedNanos;
       this.onEnd = onEnd;
       run.observer.operation(unfinished());
     }

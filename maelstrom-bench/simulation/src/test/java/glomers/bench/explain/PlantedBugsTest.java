@@ -559,7 +559,7 @@ public final class PlantedBugsTest {
                 "broadcast --time-limit 10 --nemesis partition --nemesis-interval 3",
                 node -> values(node, (value, _) -> sendToOthers(node, value)))
             .says(
-                "a partition dropped it. n0 sent nothing more to n1. Without this fault, the same run passes."),
+                "a partition dropped it. n1 sent nothing more to n0. Without this fault, the same run passes."),
         bug(
                 "a node that does not forward values",
                 "broadcast --time-limit 3 --node-count 3",
@@ -573,7 +573,7 @@ public final class PlantedBugsTest {
                         }))
             .says(
                 "n1 received the broadcast at 0 s, and sent nothing to another node",
-                "n1 acknowledged it at 0 s, but n2 still lacks it"),
+                "n1 acknowledged it at 0 s, but n0 still lacks it"),
         bug(
                 "a node that has no neighbours after its restart",
                 "broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill --nemesis-interval 4",
@@ -602,7 +602,7 @@ public final class PlantedBugsTest {
                         message.reply();
                       });
                 })
-            .says("n1 was killed at", "n1 received only init after its restart", "no topology"),
+            .says("n0 was killed at", "n0 received only init after its restart", "no topology"),
         bug(
                 "a value that is received but not stored",
                 "broadcast --time-limit 3",

@@ -96,26 +96,18 @@ final class BroadcastFixturesTest {
   void values_do_not_reach_other_nodes_without_gossip() {
     RunAssertions run = RunAssertions.of(CALM, BroadcastFixtures.NEVER_GOSSIPS).assertInvalid();
     assertThat(run.types()).contains("incomplete-node");
-    assertThat(run.reasons()).anyMatch(reason -> reason.contains("n0 still lacks"));
+    assertThat(run.reasons()).anyMatch(reason -> reason.contains("still lacks"));
   }
 
   @Tag("integration")
   @Test
-  void a_node_that_lacks_values_at_the_end_is_valid_only_under_maelstrom_rules() {
+  void values_that_only_the_first_node_lacks_are_lost_under_maelstrom_rules() {
     RunAssertions run =
-        RunAssertions.of(CALM.withSeed(1), BroadcastFixtures.SPARES_THE_FIRST_NODE).assertInvalid();
-    assertThat(run.types()).containsExactly("incomplete-node");
-    assertThat(run.verdict().validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
-    assertThat(run.verdict().validity(RuleSet.MAELSTROM)).isEqualTo(Validity.VALID);
-    assertThat(run.verdict().words()).isEqualTo("INVALID by our rules, VALID by Maelstrom's");
-    assertThat(run.reasons().getFirst())
-        .startsWith("incomplete-node (stricter than Maelstrom): n0 still lacks");
-
-    RunAssertions maelstroms =
         RunAssertions.of(
             CALM.withSeed(1).withRules(RuleSet.MAELSTROM), BroadcastFixtures.SPARES_THE_FIRST_NODE);
-    assertThat(maelstroms.verdict().validity()).isEqualTo(Validity.VALID);
-    assertThat(maelstroms.reasons()).isEqualTo(run.reasons());
+
+    assertThat(run.verdict().validity()).isEqualTo(Validity.INVALID);
+    assertThat(run.reasons().getFirst()).contains("is lost: ", "n0 still lacks it");
   }
 
   @Tag("integration")
