@@ -33,6 +33,17 @@ record ReactionTime(int nodes) {
 
   private static final double MEAN_HITCH_NANOS_PER_NODE = 300_000;
 
+  /** The cluster size above which timers get no later. */
+  private static final int MAX_NODES_FOR_TIMERS = 5;
+
+  /**
+   * Returns the model for timers. A loop that sleeps adds up its timers' delays, and so sends fewer
+   * messages than on a machine with more cores. A limit on messages must not pass for that reason.
+   */
+  ReactionTime ofTimers() {
+    return new ReactionTime(Math.min(nodes, MAX_NODES_FOR_TIMERS));
+  }
+
   /** Returns the default reaction time, for a plan that does not specify one. */
   long usualNanos() {
     return nodes == 0 ? 0 : (MIN_NANOS + MAX_AWAKE_NANOS) / 2;

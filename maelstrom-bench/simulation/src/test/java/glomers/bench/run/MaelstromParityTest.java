@@ -1,5 +1,12 @@
 package glomers.bench.run;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.ArrayList;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.fixture.BuggyNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Fixtures;
@@ -145,6 +152,28 @@ final class MaelstromParityTest {
         .singleElement()
         .asString()
         .startsWith("no-reply (warning)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 25, 50})
+  void a_loop_that_sleeps_keeps_its_pace_in_a_large_cluster(int nodes) {
+    List<Long> roundMillis = new ArrayList<>();
+    Consumer<SmallNode> sleeper =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.every(
+              50,
+              () -> {
+                if (node.name.equals("n0")) {
+                  roundMillis.add(node.millis());
+                }
+              });
+        };
+
+    BuggyNodes.test("echo", nodes, "--time-limit 10", sleeper).run(RunObserver.NONE);
+
+    double meanMillis = (roundMillis.getLast() - roundMillis.getFirst()) / (roundMillis.size() - 1.0);
+    assertThat(meanMillis).isBetween(50.0, 52.5);
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {
