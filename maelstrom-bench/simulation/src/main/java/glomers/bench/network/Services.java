@@ -61,9 +61,8 @@ public final class Services {
             return; // replying to an error could start an endless exchange between two services
           }
           ObjectNode reply = service.handle(packet.src(), request);
-          if (request.has("msg_id")) {
-            reply.set("in_reply_to", request.get("msg_id"));
-          }
+          // As on Maelstrom, the field is null if the request has no ID.
+          reply.set("in_reply_to", request.get("msg_id"));
           network.send(name, packet.src(), reply);
         });
   }

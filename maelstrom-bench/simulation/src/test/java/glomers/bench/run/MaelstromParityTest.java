@@ -176,6 +176,24 @@ final class MaelstromParityTest {
     assertThat(meanMillis).isBetween(50.0, 52.5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"lin-kv, write", "seq-kv, read", "lww-kv, write", "lin-tso, ts"})
+  void a_service_replies_with_a_null_id_to_a_request_without_one(String service, String type) {
+    Consumer<SmallNode> asker =
+        node ->
+            node.on(
+                "echo",
+                echo -> {
+                  node.send(service, type, "key", "k", "value", 1);
+                  echo.reply("echo", echo.get("echo"));
+                });
+
+    assertThat(CheckedRun.recorded(BuggyNodes.test("echo", 1, "", asker)).record().messages())
+        .filteredOn(message -> message.sender().equals(service))
+        .isNotEmpty()
+        .allMatch(reply -> reply.json().contains("\"in_reply_to\":null"));
+  }
+
   private static void beat(Context context, KeyValueStore<Long> store) {
     store.read("beat", outcome -> {});
     context.after(Duration.ofMillis(100), () -> beat(context, store));
