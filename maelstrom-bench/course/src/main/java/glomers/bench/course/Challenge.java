@@ -121,6 +121,9 @@ public record Challenge(
    * a later send can be stored before an earlier one. That exposes a poll which skips an offset
    * that is assigned but not yet written. The strict generator assigns the key to every client, so
    * that polls are not empty.
+   *
+   * <p>A read can also fall between two messages of one transaction, which exposes a node that
+   * replicates each write on its own.
    */
   private static final Settings UNEVEN_LATENCY =
       CONTENTION
@@ -132,6 +135,7 @@ public record Challenge(
           .with(GENERATOR, TestOptions.Generator.STRICT);
 
   private static final int UNEVEN_LATENCY_SEEDS = 4;
+  private static final int UNEVEN_TRANSACTION_SEEDS = 2;
 
   /**
    * Fills a few keys so slowly that a commit gets the time and the requests that it may need to
@@ -230,6 +234,9 @@ public record Challenge(
         runs.add(shortened(given, OLD_COMMITS));
       }
     }
+    if (kind.isTransactional() && hasPeers) {
+      runs.addAll(Collections.nCopies(UNEVEN_TRANSACTION_SEEDS, shortened(given, UNEVEN_LATENCY)));
+    }
     if (toleratesPartitions() && kind.converges()) {
       runs.addAll(
           kind.isTransactional()
@@ -270,9 +277,12 @@ public record Challenge(
    * Returns the hardest scenario with a lighter or shorter load. The nodes get as much time to
    * start and to converge as in the scenario, so the run fails no program for being slow. In a
    * large cluster, the deadline also delays {@code topology}; see {@code RunSpec.hasLateSetup}.
+   *
+   * <p>The run does not inherit the scenario's partitions. The first of them would outlast a short
+   * run, and drop the very messages whose handling the run is meant to test.
    */
   public Settings shortened(Settings given, Settings change) {
-    Settings scenario = hardest().overriddenBy(given);
+    Settings scenario = hardest().without(NEMESIS).overriddenBy(given);
     TestOptions.Load load = scenario.toOptions().load();
     return scenario
         .overriddenBy(change)

@@ -156,6 +156,69 @@ final class ChallengeTest {
         .contains(Latency.Distribution.EXPONENTIAL);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "3c", "4", "6b", "6c"})
+  void a_quick_run_has_partitions_only_if_it_times_them_itself(String id) {
+    double interval = challenge(id).hardest().toOptions().adversity().nemesisIntervalSeconds();
+
+    assertThat(challenge(id).quickRunsOfSimulation(Settings.NONE))
+        .map(run -> run.toOptions().adversity())
+        .filteredOn(faults -> faults.nemesisIntervalSeconds() == interval)
+        .isNotEmpty()
+        .allMatch(faults -> faults.nemeses().isEmpty());
+  }
+
+  @Test
+  void a_quick_run_keeps_the_faults_that_the_user_has_chosen() {
+    Settings first = challenge("3c").quickRuns(Settings.parse("--nemesis pause")).getFirst();
+
+    assertThat(first.get(NEMESIS)).contains(Set.of(TestOptions.NemesisKind.PAUSE));
+  }
+
+  /** Returns registers that replicate a transaction in one message, or each write on its own. */
+  private static ProgramSource registers(boolean isWriteByWrite) {
+    return SmallNode.program(node -> {
+      Map<JsonNode, JsonNode> values = new HashMap<>();
+      node.on(
+          "apply",
+          message -> message.get("writes").forEach(write -> values.put(write.get(1), write.get(2))));
+      node.on(
+          "txn",
+          request -> {
+            List<List<JsonNode>> results = new ArrayList<>();
+            List<JsonNode> writes = new ArrayList<>();
+            for (JsonNode step : request.get("txn")) {
+              if (step.get(0).asString().equals("w")) {
+                values.put(step.get(1), step.get(2));
+                writes.add(step);
+              }
+              results.add(
+                  List.of(step.get(0), step.get(1), values.getOrDefault(step.get(1), step.get(2))));
+            }
+            for (var batch : isWriteByWrite ? writes.stream().map(List::of).toList() : List.of(writes)) {
+              node.others.forEach(peer -> node.send(peer, "apply", "writes", batch));
+            }
+            request.reply("txn", results);
+          });
+    });
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"6c, true, G1b", "6c, false, ''", "6b, true, ''"})
+  void a_quick_run_of_read_committed_finds_a_node_that_replicates_write_by_write(
+      String id, boolean isWriteByWrite, String expected) {
+    List<String> findings =
+        challenge(id).quickRunsOfSimulation(Settings.parse("--rules maelstrom")).stream()
+            .map(run -> new RunSpec(run.toOptions().withSeed(1), registers(isWriteByWrite), List.of()))
+            .map(Runs::summary)
+            .filter(summary -> !summary.isValid())
+            .flatMap(summary -> summary.findings().stream())
+            .toList();
+
+    assertThat(findings.stream().findFirst().orElse("")).isEqualTo(expected);
+  }
+
   @Test
   void quick_runs_stay_short_but_wait_as_long_as_the_scenario_lasts() {
     TestOptions options =
