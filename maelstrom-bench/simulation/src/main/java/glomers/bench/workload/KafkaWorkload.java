@@ -1,5 +1,6 @@
 package glomers.bench.workload;
 
+import glomers.bench.history.Operation.Outcome;
 import static glomers.bench.client.ValueShape.ANY;
 import static glomers.bench.client.ValueShape.INTEGER;
 import static glomers.bench.client.ValueShape.listOf;
@@ -307,21 +308,18 @@ final class KafkaWorkload implements Workload {
     LongSupplier pause =
         () -> pauses.decide(Kind.PAUSE, count.getAndIncrement(), 0, MAX_PAUSE_NANOS / 2, draw);
     return (ended, elapsedNanos) -> {
+      // A client survives a definite error, and polls on from its offsets, as on Maelstrom.
       String last =
           ended.isEmpty()
               ? "none"
-              : ended.getLast().isOk() ? ended.getLast().function() : "failure";
-      if (last.equals("poll")) {
-        highest(ended.getLast().output().get("msgs"))
-            .forEach((key, offset) ->
-                unseen.computeIfPresent(key, (_, end) -> offset >= end ? null : end));
-      }
+              : ended.getLast().outcome() == Outcome.INFO ? "unknown" : ended.getLast().function();
+      Map<String, Long> received =
+          last.equals("poll") ? highest(ended.getLast().output().path("msgs")) : Map.of();
+      received.forEach(
+          (key, offset) -> unseen.computeIfPresent(key, (_, end) -> offset >= end ? null : end));
       // Maelstrom's time limit assumes small values. A log of large values needs more polls, so
       // polling may continue beyond that limit.
-      boolean isStillReading =
-          padding.bytes() > 0
-              && last.equals("poll")
-              && !highest(ended.getLast().output().get("msgs")).isEmpty();
+      boolean isStillReading = padding.bytes() > 0 && !received.isEmpty();
       long limitNanos =
           isStillReading ? MAX_LAST_POLLS_OF_LARGE_VALUES_NANOS : MAX_LAST_POLLS_NANOS;
       if (unseen.isEmpty() || elapsedNanos >= limitNanos) {
@@ -332,8 +330,7 @@ final class KafkaWorkload implements Workload {
             case "none" -> new Step(CRASH, 0);
             case "assign" -> new Step(POLL, 0);
             case "poll" -> new Step(POLL, pause.getAsLong());
-            // A new client, or one whose assignment failed, must be assigned keys before it can
-            // poll.
+            // A new client must be assigned keys before it can poll.
             default ->
                 new Step(
                     assignment(highestOffsets.keySet(), true),

@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import glomers.bench.history.Operation;
 import org.junit.jupiter.params.provider.ValueSource;
 import java.util.function.Consumer;
 import java.util.List;
@@ -192,6 +193,19 @@ final class MaelstromParityTest {
         .filteredOn(message -> message.sender().equals(service))
         .isNotEmpty()
         .allMatch(reply -> reply.json().contains("\"in_reply_to\":null"));
+  }
+
+  @Test
+  void a_final_client_polls_on_from_its_offsets_after_a_definite_error() {
+    Consumer<SmallNode> log =
+        BuggyNodes.log(List::of).andThen(BuggyNodes.refusesEvery(1, "poll"));
+
+    List<Operation> history =
+        BuggyNodes.test("kafka", 1, "--concurrency 1", log).run(RunObserver.NONE).history();
+
+    assertThat(history.stream().filter(Operation::isFinal).map(Operation::name))
+        .startsWith("crash", "seek", "poll", "poll")
+        .containsOnlyOnce("seek");
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {
