@@ -158,7 +158,7 @@ public record Advice(String sentence, Section section) {
       case NO_REPLY -> advice("Every request needs a reply or an error.", Section.ERRORS);
       case REFUSED_COMMIT ->
           advice(
-              "A client commits after each poll, and discards the messages if that commit fails.",
+              "Maelstrom's client commits after each poll, and skips that poll's messages if the commit fails. Retry inside the node instead of replying with an error.",
               Section.LOGS);
       case LOOP ->
           advice(

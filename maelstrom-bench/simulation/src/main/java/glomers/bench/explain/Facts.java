@@ -52,7 +52,7 @@ final class Facts {
         .or(facts::unparsedInput)
         .or(facts::stuckCas)
         .or(() -> Onset.of(failed))
-        .or(facts::refusedCommits)
+        .or(() -> RefusedCommits.find(failed))
         .or(facts::malformedReply)
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
@@ -151,25 +151,6 @@ final class Facts {
   private static boolean isWhileClientWaits(Message message, Stream<Operation> operations) {
     return operations.anyMatch(one ->
         one.node().equals(message.sender()) && RecordQueries.isDuring(one, message.sentNanos()));
-  }
-
-  /** Reports that no commit succeeded, which the history shows only as polls that failed. */
-  private Optional<Explanation> refusedCommits() {
-    List<Message> commits =
-        run.messages()
-            .filter(one -> one.isFromClient() && one.type().equals("commit_offsets"))
-            .toList();
-    if (commits.isEmpty()
-        || !run.isComplete()
-        || !commits.stream().allMatch(one -> one.reply().filter(Message::isError).isPresent())) {
-      return Optional.empty();
-    }
-    Message first = commits.getFirst();
-    String sentence =
-        format(
-            "%s, which replied %s. All %,d commit_offsets requests got an error.",
-            first.asSent(), first.reply().orElseThrow().text(), commits.size());
-    return Optional.of(new Explanation(Topic.REFUSED_COMMIT, sentence, List.of(first.event())));
   }
 
   /** Reports a reply that its client discarded, so that the checkers could not see its values. */

@@ -1,5 +1,6 @@
 package glomers.bench.workload;
 
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.history.Operation.Outcome;
 import static glomers.bench.client.ValueShape.ANY;
 import static glomers.bench.client.ValueShape.INTEGER;
@@ -70,6 +71,14 @@ final class KafkaWorkload implements Workload {
   private final long maxCrashGapNanos;
   private final boolean isStrict;
   private final long commitDelayNanos;
+
+  /**
+   * Whether a client skips a poll's messages if their commit is refused, as Maelstrom's does. It
+   * polls them again in a run with large values or disk faults. Maelstrom has neither, and they can
+   * fill a correct node, which must then refuse commits.
+   */
+  private final boolean advancesBeforeCommit;
+
   private final SortedMap<String, Long> highestOffsets = new TreeMap<>();
   private final Map<String, Long> unseenSent = new TreeMap<>();
   private final Map<String, Long> polled = new TreeMap<>();
@@ -89,6 +98,8 @@ final class KafkaWorkload implements Workload {
     this.isStrict = StrictValues.areWanted(options.data());
     double replicationSeconds = Math.max(MIN_REPLICATION_SECONDS, options.load().recoverySeconds());
     this.commitDelayNanos = options.nodes().size() == 1 ? 0 : (long) (1e9 * replicationSeconds);
+    this.advancesBeforeCommit =
+        padding.bytes() == 0 && !options.adversity().nemeses().contains(NemesisKind.DISK);
     this.maxCrashGapNanos = Math.max(1, 2 * CRASH_INTERVAL_NANOS / options.load().concurrency());
   }
 
@@ -223,13 +234,16 @@ final class KafkaWorkload implements Workload {
             attempt.ok(output);
             return;
           }
+          Runnable advance =
+              () -> highest.forEach((key, offset) -> next.merge(key, offset + 1, Math::max));
+          if (advancesBeforeCommit) {
+            advance.run();
+          }
           attempt.call(
               offsets(Json.request("commit_offsets"), highest),
               Map.of(),
               _ -> {
-                // Advance the offsets only after the commit succeeds, because the history does not
-                // record the messages of a failed poll.
-                highest.forEach((key, offset) -> next.merge(key, offset + 1, Math::max));
+                advance.run();
                 attempt.ok(output);
               });
         });

@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import glomers.bench.fixture.Runs;
 import glomers.bench.history.Operation;
 import org.junit.jupiter.params.provider.ValueSource;
 import java.util.function.Consumer;
@@ -206,6 +207,33 @@ final class MaelstromParityTest {
     assertThat(history.stream().filter(Operation::isFinal).map(Operation::name))
         .startsWith("crash", "seek", "poll", "poll")
         .containsOnlyOnce("seek");
+  }
+
+  private static Consumer<SmallNode> refusesSomeCommits() {
+    return BuggyNodes.log(List::of)
+        .andThen(BuggyNodes.refusesEvery(3, "commit_offsets"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--rules maelstrom, true", "--value-bytes 100, false", "--nemesis disk, false"})
+  void a_client_skips_the_messages_of_a_refused_commit_unless_the_run_can_fill_a_node(
+      String flags, boolean skips) {
+    RunSpec test =
+        BuggyNodes.test(
+            "kafka", 1, "--rate 100 --generator strict --key-count 1 " + flags, refusesSomeCommits());
+
+    assertThat(CheckedRun.recorded(test).verdict().anomalyCounts().containsKey("poll-skip"))
+        .isEqualTo(skips);
+  }
+
+  @Test
+  void the_report_of_a_skip_names_the_refused_commit() {
+    RunSpec test =
+        BuggyNodes.test("kafka", 1, "--rate 100 --generator strict --key-count 1", refusesSomeCommits());
+
+    assertThat(BuggyNodes.screen(Runs.shrink(test).orElseThrow().run()))
+        .containsPattern("sent commit_offsets.* which replied error 20")
+        .contains("So the poll before that commit failed, although it had returned message");
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {
