@@ -127,7 +127,7 @@ public final class Tally {
     return valid;
   }
 
-  /** Returns whether a counted run did something that can make Maelstrom stop reading a node. */
+  /** Returns whether a counted run did something for which Maelstrom may fail the program. */
   public boolean mayFailOnMaelstrom() {
     return mayFailOnMaelstrom;
   }

@@ -1,5 +1,8 @@
 package glomers.bench.run;
 
+import glomers.bench.explain.Summary;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.plan.Plan;
 import glomers.bench.fixture.Runs;
 import glomers.bench.history.Operation;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -234,6 +237,25 @@ final class MaelstromParityTest {
     assertThat(BuggyNodes.screen(Runs.shrink(test).orElseThrow().run()))
         .containsPattern("sent commit_offsets.* which replied error 20")
         .contains("So the poll before that commit failed, although it had returned message");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1000000, false", "1800000000, true", "9000000000000000000, true"})
+  void a_log_with_huge_offsets_is_valid_but_may_fail_on_maelstrom(long base, boolean mayFail) {
+    Consumer<SmallNode> log =
+        node -> {
+          long[] next = {base};
+          node.on("send", send -> send.reply("offset", next[0]++));
+          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
+        };
+    RunSpec test = BuggyNodes.test("kafka", 1, "", log);
+    Plan sends = CheckedRun.recorded(test).record().plan().orElseThrow().withoutFinalPhase();
+
+    RunVerdict verdict = CheckedRun.recorded(RunSpec.of(sends, test.program())).verdict();
+
+    assertThat(Summary.verdictLine("log", verdict, false))
+        .isEqualTo("VALID  log" + (mayFail ? Diagnostic.MAELSTROM_MAY_FAIL : ""));
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {

@@ -1,5 +1,6 @@
 package glomers.bench.checker.kafka;
 
+import glomers.bench.text.PlainText;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.Checker;
@@ -36,6 +37,15 @@ import java.util.Map;
  */
 public final class KafkaChecker implements Checker {
 
+  /** The type of the warning about offsets that are too high for Maelstrom's checker. */
+  public static final String HUGE_OFFSETS = "huge-offsets";
+
+  /**
+   * Jepsen's checker builds a vector for each key that is as long as the key's highest offset.
+   * Vectors of this total length take about a gigabyte.
+   */
+  private static final double MAX_TOTAL_LENGTH = 200e6;
+
   public KafkaChecker() {}
 
   /**
@@ -64,13 +74,20 @@ public final class KafkaChecker implements Checker {
     long unseen = 0;
     long sendSkips = 0;
     long highest = -1;
+    double totalLength = 0;
     for (KeyLog log : read.logs()) {
       LogRules rules = new LogRules(log, anomalies);
       rules.check(read, isComplete, hasFinalPhase);
       unseen += log.messages.stream().filter(Message::isUnseen).count();
       sendSkips += rules.sendSkips();
       polled += log.batches.stream().mapToLong(batch -> batch.entries().size()).sum();
-      highest = log.byOffset.isEmpty() ? highest : Math.max(highest, log.byOffset.lastKey());
+      if (!log.byOffset.isEmpty()) {
+        highest = Math.max(highest, log.byOffset.lastKey());
+        totalLength += Math.max(0, log.byOffset.lastKey());
+      }
+    }
+    if (totalLength > MAX_TOTAL_LENGTH) {
+      warnOfHugeOffsets(highest, anomalies);
     }
     List<Operation> sends =
         history.stream().filter(operation -> operation.function().equals("send")).toList();
@@ -93,5 +110,14 @@ public final class KafkaChecker implements Checker {
     metrics.put("realtime-lag-millis", quantiles);
     Verdict verdict = anomalies.toVerdict(metrics);
     return verdict.with(verdict.anomalies().stream().map(Anomaly::withLegend).toList());
+  }
+
+  private static void warnOfHugeOffsets(long highest, AnomalyList anomalies) {
+    anomalies.addWarning(
+        HUGE_OFFSETS,
+        () ->
+            PlainText.format(
+                "the offsets reach %,d. Maelstrom's checker needs memory for every lower offset of each key, and can run out of it. Count each key's offsets from 0",
+                highest));
   }
 }

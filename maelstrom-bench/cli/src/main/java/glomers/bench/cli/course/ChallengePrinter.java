@@ -160,7 +160,7 @@ final class ChallengePrinter {
           + command.commandWith(challenge.id(), "--rules", "all");
     }
     if (outcome.result().tally().mayFailOnMaelstrom()) {
-      return "Maelstrom may fail this program, because it can stop reading a node's output, as described above. Fix that first, and then run: "
+      return "Maelstrom may fail this program, as described above. Fix that first, and then run: "
           + command.commandWith(challenge.id());
     }
     String next =
