@@ -157,7 +157,6 @@ public final class RunDiagnostics {
 
   private String sentence(ProtocolError.Kind kind, ProtocolError error) {
     String node = error.node();
-    String stops = "Maelstrom would then stop reading the output of " + node + ". ";
     return switch (kind) {
       case EARLY ->
           PlainText.format(
@@ -167,14 +166,9 @@ public final class RunDiagnostics {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
         String advice =
             causeOfLateTimers().orElse("Reply within 5 s minus --latency, or not at all");
-        yield node
-            + " answered "
-            + error.object()
-            + " after its timeout"
-            + count
-            + ". "
-            + stops
-            + advice;
+        yield PlainText.format(
+            "%s answered %s after its timeout%s. Maelstrom would then stop reading the output of %s. %s",
+            node, error.object(), count, node, advice);
       }
       case DELAYED_REQUEST ->
           PlainText.format(
@@ -182,8 +176,8 @@ public final class RunDiagnostics {
               error.object(), node);
       case TWICE ->
           PlainText.format(
-              "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves",
-              node, stops);
+              "%s replied to init or topology more than once. Maelstrom can fail that: it stops reading the node's output if the second reply comes after it has closed that client. Send only one reply; some libraries answer init themselves",
+              node);
       case UNREAD ->
           PlainText.format(
               "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s",
