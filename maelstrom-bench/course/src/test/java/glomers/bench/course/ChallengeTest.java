@@ -181,7 +181,8 @@ final class ChallengeTest {
       Map<JsonNode, JsonNode> values = new HashMap<>();
       node.on(
           "apply",
-          message -> message.get("writes").forEach(write -> values.put(write.get(1), write.get(2))));
+          message ->
+              message.get("writes").forEach(write -> values.put(write.get(1), write.get(2))));
       node.on(
           "txn",
           request -> {
@@ -195,7 +196,8 @@ final class ChallengeTest {
               results.add(
                   List.of(step.get(0), step.get(1), values.getOrDefault(step.get(1), step.get(2))));
             }
-            for (var batch : isWriteByWrite ? writes.stream().map(List::of).toList() : List.of(writes)) {
+            for (var batch :
+                isWriteByWrite ? writes.stream().map(List::of).toList() : List.of(writes)) {
               node.others.forEach(peer -> node.send(peer, "apply", "writes", batch));
             }
             request.reply("txn", results);
@@ -210,7 +212,8 @@ final class ChallengeTest {
       String id, boolean isWriteByWrite, String expected) {
     List<String> findings =
         challenge(id).quickRunsOfSimulation(Settings.parse("--rules maelstrom")).stream()
-            .map(run -> new RunSpec(run.toOptions().withSeed(1), registers(isWriteByWrite), List.of()))
+            .map(run ->
+                new RunSpec(run.toOptions().withSeed(1), registers(isWriteByWrite), List.of()))
             .map(Runs::summary)
             .filter(summary -> !summary.isValid())
             .flatMap(summary -> summary.findings().stream())

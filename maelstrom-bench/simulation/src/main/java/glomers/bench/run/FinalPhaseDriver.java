@@ -1,6 +1,5 @@
 package glomers.bench.run;
 
-import java.util.function.LongSupplier;
 import glomers.bench.engine.Chance;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 

@@ -1,6 +1,5 @@
 package glomers.bench.run;
 
-import java.util.function.LongSupplier;
 import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

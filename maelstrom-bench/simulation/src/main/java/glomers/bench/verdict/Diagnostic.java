@@ -43,8 +43,8 @@ public record Diagnostic(Kind kind, String sentence, String type) {
 
   /**
    * Returns whether one of the types is a reply to a closed client, after which Maelstrom stops
-   * reading a node, or offsets that exhaust the memory of its checker. A message during {@code init} is only remarked on, because Maelstrom has
-   * usually started its receiver by then.
+   * reading a node, or offsets that exhaust the memory of its checker. A message during {@code
+   * init} is only remarked on, because Maelstrom has usually started its receiver by then.
    */
   public static boolean mayFailOnMaelstrom(Set<String> types) {
     return Stream.of(

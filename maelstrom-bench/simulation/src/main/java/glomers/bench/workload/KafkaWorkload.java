@@ -1,7 +1,5 @@
 package glomers.bench.workload;
 
-import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.history.Operation.Outcome;
 import static glomers.bench.client.ValueShape.ANY;
 import static glomers.bench.client.ValueShape.INTEGER;
 import static glomers.bench.client.ValueShape.listOf;
@@ -21,8 +19,10 @@ import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.workload.FinalPhase.Step;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,23 +1,19 @@
 package glomers.bench.run;
 
-import glomers.bench.explain.Summary;
-import glomers.bench.verdict.RunVerdict;
-import glomers.bench.plan.Plan;
-import glomers.bench.fixture.Runs;
-import glomers.bench.history.Operation;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.ArrayList;
-import glomers.bench.seed.CheckedRun;
-import glomers.bench.fixture.SmallNode;
-import glomers.bench.fixture.BuggyNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.explain.Summary;
+import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RunAssertions;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Operation;
 import glomers.bench.options.TestOptions;
+import glomers.bench.plan.Plan;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.RunVerdict;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
@@ -30,12 +26,16 @@ import glomers.core.node.Context;
 import glomers.core.node.KeyValueStore;
 import glomers.core.node.NodeProgram;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the warnings about behaviour that fails on the real Maelstrom, and that the bench counts
@@ -177,7 +177,8 @@ final class MaelstromParityTest {
 
     BuggyNodes.test("echo", nodes, "--time-limit 10", sleeper).run(RunObserver.NONE);
 
-    double meanMillis = (roundMillis.getLast() - roundMillis.getFirst()) / (roundMillis.size() - 1.0);
+    double meanMillis =
+        (roundMillis.getLast() - roundMillis.getFirst()) / (roundMillis.size() - 1.0);
     assertThat(meanMillis).isBetween(50.0, 52.5);
   }
 
@@ -201,8 +202,7 @@ final class MaelstromParityTest {
 
   @Test
   void a_final_client_polls_on_from_its_offsets_after_a_definite_error() {
-    Consumer<SmallNode> log =
-        BuggyNodes.log(List::of).andThen(BuggyNodes.refusesEvery(1, "poll"));
+    Consumer<SmallNode> log = BuggyNodes.log(List::of).andThen(BuggyNodes.refusesEvery(1, "poll"));
 
     List<Operation> history =
         BuggyNodes.test("kafka", 1, "--concurrency 1", log).run(RunObserver.NONE).history();
@@ -213,8 +213,7 @@ final class MaelstromParityTest {
   }
 
   private static Consumer<SmallNode> refusesSomeCommits() {
-    return BuggyNodes.log(List::of)
-        .andThen(BuggyNodes.refusesEvery(3, "commit_offsets"));
+    return BuggyNodes.log(List::of).andThen(BuggyNodes.refusesEvery(3, "commit_offsets"));
   }
 
   @ParameterizedTest
@@ -223,7 +222,10 @@ final class MaelstromParityTest {
       String flags, boolean skips) {
     RunSpec test =
         BuggyNodes.test(
-            "kafka", 1, "--rate 100 --generator strict --key-count 1 " + flags, refusesSomeCommits());
+            "kafka",
+            1,
+            "--rate 100 --generator strict --key-count 1 " + flags,
+            refusesSomeCommits());
 
     assertThat(CheckedRun.recorded(test).verdict().anomalyCounts().containsKey("poll-skip"))
         .isEqualTo(skips);
@@ -232,10 +234,11 @@ final class MaelstromParityTest {
   @Test
   void the_report_of_a_skip_names_the_refused_commit() {
     RunSpec test =
-        BuggyNodes.test("kafka", 1, "--rate 100 --generator strict --key-count 1", refusesSomeCommits());
+        BuggyNodes.test(
+            "kafka", 1, "--rate 100 --generator strict --key-count 1", refusesSomeCommits());
 
     assertThat(BuggyNodes.screen(Runs.shrink(test).orElseThrow().run()))
-        .containsPattern("sent commit_offsets.* which replied error 20")
+        .containsPattern("sent “commit_offsets.* which replied “error 20")
         .contains("So the poll before that commit failed, although it had returned message");
   }
 

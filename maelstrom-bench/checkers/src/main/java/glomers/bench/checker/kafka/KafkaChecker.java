@@ -1,6 +1,5 @@
 package glomers.bench.checker.kafka;
 
-import glomers.bench.text.PlainText;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.Checker;
@@ -9,6 +8,7 @@ import glomers.bench.checker.Verdict;
 import glomers.bench.checker.kafka.KeyLog.Message;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.text.PlainText;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
