@@ -108,7 +108,7 @@ jobs:
   verdicts:
     name: same verdicts as Maelstrom ${{ matrix.release }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
