@@ -44,8 +44,6 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <surefire.version>3.6.1</surefire.version>
 
-    <!-- The JDK that compiles and tests. The profile older-java selects another one than Maven's own. -->
-    <jdk.home>${java.home}</jdk.home>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
 
     <!--
@@ -371,7 +369,33 @@
     </pluginManagement>
 
     <plugins>
-      <!-- `make test` and CI reject calls that depend on the default locale, charset or time zone. This needs Maven on JDK 25. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>The build needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                  <message>The build needs a JDK 25 or later, but Maven runs on Java ${java.version}. Set JAVA_HOME, or use make, which searches for a JDK.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- `make test` and CI reject calls that depend on the default locale, charset or time zone. -->
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
@@ -382,10 +406,7 @@
           </bundledSignatures>
         </configuration>
       </plugin>
-      <!--
-        `make format` and `make test`. The formatter is built on the compiler of the JDK that Maven runs
-        on, so that must be one that knows the language: make sees to it, and plain mvn leaves it out.
-      -->
+      <!-- `make format` applies the format, and `make test` checks it. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -505,42 +526,6 @@
       <properties>
         <tests.skipSurefire>true</tests.skipSurefire>
       </properties>
-    </profile>
-    <!--
-      If Maven runs on an older Java, it compiles and tests through the scripts in .mvn/bin. They search for a JDK 25 as make and the
-      executable jars do. The Toolchains plugin would miss Homebrew and the PATH.
-    -->
-    <profile>
-      <id>older-java</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <jdk.home>${maven.multiModuleProjectDirectory}/.mvn</jdk.home>
-        <maven.compiler.fork>true</maven.compiler.fork>
-        <maven.compiler.executable>${jdk.home}/bin/javac</maven.compiler.executable>
-        <jvm>${jdk.home}/bin/java</jvm>
-        <javadocExecutable>${jdk.home}/bin/javadoc</javadocExecutable>
-      </properties>
-      <build>
-        <plugins>
-          <!-- Each compilation starts a JVM. These options suit a short run, and let it reuse javac's loaded classes. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms512m</arg>
-                <arg>-J-XX:+AutoCreateSharedArchive</arg>
-                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac.jsa</arg>
-                <arg>-J-Xlog:disable</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Makes compiler warnings fatal. `make test` selects this profile, and .ci/run sets the variable for all its builds. -->
     <profile>

@@ -9,13 +9,9 @@ updates:
       maven:
         patterns: ["*"]
     ignore:
-      # Newer ones need Maven 3.9, and Debian 12 has 3.8.
-      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
-        versions: [">=3.7"]
-      - dependency-name: org.codehaus.mojo:exec-maven-plugin
-        versions: [">=3.7"]
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-        versions: [">=1.9"]
+      # The project is specified to use JUnit 5.
+      - dependency-name: org.junit*
+        update-types: [version-update:semver-major]
   - package-ecosystem: npm
     directory: /maelstrom-bench/web
     schedule:

@@ -28,6 +28,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - name: Install the compilers of the test programs
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends g++ golang-go
       - run: >-

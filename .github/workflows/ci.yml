@@ -23,16 +23,12 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # The last one is the default: the build has to find the newer one beside it.
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
-      - name: Put the JDK 25 where a package would
-        run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
+      - uses: ./.github/actions/tools
       - name: Add WASI to the runner's Rust
         run: rustup target add wasm32-wasip1
       - run: .ci/run
@@ -83,6 +79,7 @@ jobs:
             25
             17
           cache: maven
+      - uses: ./.github/actions/tools
       - name: Put the JDK 25 where a package would
         run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
       - name: Install what Maelstrom draws its plots with
@@ -124,6 +121,7 @@ jobs:
           java-version: |
             25
             17
+      - uses: ./.github/actions/tools
       - name: Put the JDK 25 where a package would
         run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
       - name: Install what Maelstrom draws its plots with

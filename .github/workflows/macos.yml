@@ -30,6 +30,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - run: make mnb
       - run: make e-kafka
       - run: mvn test
@@ -52,6 +53,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - name: Install Go
         env:
           RELEASE: go${{ matrix.go }}

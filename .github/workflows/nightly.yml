@@ -37,6 +37,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - name: Fetch the etcd histories that Porcupine is tested with
         uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -71,6 +72,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - name: Add WASI to the runner's Rust
         run: rustup target add wasm32-wasip1
       - run: |
@@ -96,6 +98,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - run: make build
       # All shards have the seed of their run, and each night another one.
       - name: Simulate this shard's configurations
@@ -140,6 +143,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - run: make build
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:

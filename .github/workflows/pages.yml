@@ -39,6 +39,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - run: make site
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:

@@ -23,6 +23,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: ./.github/actions/tools
       - name: Add WASI to the runner's Rust
         run: rustup target add wasm32-wasip1
       - run: .ci/release "$GITHUB_REF_NAME" "$GITHUB_REPOSITORY"
@@ -46,6 +47,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: ./.github/actions/tools
       - run: make bundle
       - run: .ci/jar-alone
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

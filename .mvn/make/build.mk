@@ -10,9 +10,8 @@ valid-variables:
 	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
 	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
-# If make found no JDK, running javac fails with advice on how to install one.
 need-jdk: valid-variables
-	@$(if $(JDK),,sh .mvn/scripts/run-from-jdk.sh javac --version)
+	@$(if $(JDK),,. ./maelstrom-core/src/main/packaging/find-jdk.sh; ask_for_jdk "The build"; exit 1)
 
 # Runs Maven once no other build of this checkout is running. build.sh takes the same lock.
 locked-mvn = . .mvn/scripts/build-lock.sh && acquire_build_lock && $(MAVEN_ENVIRONMENT) $(MVN)
@@ -92,7 +91,7 @@ format-check: need-jdk
 # Compiles the solutions and the playground to JavaScript, and generates the website.
 SITE := maelstrom-bench/web/target/site
 site: need-jdk
-	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "The website needs Node.js 26 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
 	@rm -rf $(SITE)
 	$(locked-mvn) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
@@ -100,4 +99,4 @@ site: need-jdk
 
 clean:
 	rm -rf target $(MODULES:%=%/target) maelstrom-core/target maelstrom-bench/target maelstrom-core/*/target \
-		maelstrom-bench/*/target .mvn/javac.jsa
+		maelstrom-bench/*/target

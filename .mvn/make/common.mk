@@ -23,8 +23,7 @@ export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_
 
 # Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
-# Without jansi.noreset, Maven 3.8 ends with an escape code, even in batch mode.
-MAVEN_ENVIRONMENT := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS="-Djansi.noreset=true $$MAVEN_OPTS"
+MAVEN_ENVIRONMENT := JAVA_HOME=$(call quoted,$(JDK))
 MVN := mvn --batch-mode --no-transfer-progress
 
 BENCH := maelstrom-bench/target/maelstrom-bench.jar

@@ -165,7 +165,7 @@
             </goals>
             <configuration>
               <executable>npm</executable>
-              <commandlineArgs>ci --ignore-scripts --no-audit --no-fund --prefer-offline --loglevel=error</commandlineArgs>
+              <commandlineArgs>ci --engine-strict --ignore-scripts --no-audit --no-fund --prefer-offline --loglevel=error</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -191,7 +191,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.home}/bin/java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -209,7 +209,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.home}/bin/java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>

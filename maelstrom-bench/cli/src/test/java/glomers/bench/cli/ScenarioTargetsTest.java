@@ -655,11 +655,9 @@ final class ScenarioTargetsTest {
         [ERROR] Node.java:[1,1] cannot find symbol
         [ERROR] To see the full stack trace of the errors, re-run Maven with the -e switch.
         END
-        case $MAVEN_OPTS in *-Djansi.noreset=true*) ;; *) printf '\\033[0m' >&2 ;; esac
         """);
     assertThat(make("3b"))
         .containsOnlyOnce("cannot find symbol")
         .doesNotContain("stack trace", "\u001b", "\r", MAELSTROM_RAN);
-    assertThat(make("format")).doesNotContain("\u001b");
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the editor's WebAssembly build with the JavaScript build, which other tests compare with
- * the JVM. It needs a browser, because Node.js 20 lacks WebAssembly GC.
+ * the JVM.
  */
 final class WebAssemblyTest {
 
