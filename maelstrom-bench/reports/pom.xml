@@ -29,7 +29,7 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>chart.js</artifactId>
       <!-- PageWriter names this version too. -->
-      <version>4.5.1</version>
+      <version>4.6.4</version>
       <exclusions>
         <!-- Chart.js's bundle already contains this library. -->
         <exclusion>

@@ -15,7 +15,8 @@
   <description>Runs nodes in other languages on virtual time: Linux executables, WebAssembly, Go, Python and JavaScript.</description>
 
   <properties>
-    <endive.version>1.0.0</endive.version>
+    <!-- ClassCache names this version too. -->
+    <endive.version>1.3.1</endive.version>
     <!-- Many tests wait for a compiler or a node. -->
     <tests.perCore>3</tests.perCore>
   </properties>

@@ -38,7 +38,7 @@ public final class PageWriter {
   private static final String HIDDEN_LINK = LINK + " hidden";
 
   /** The WebJar of Chart.js. The version must match this module's POM. */
-  private static final String CHARTS = "/META-INF/resources/webjars/chart.js/4.5.1/";
+  private static final String CHARTS = "/META-INF/resources/webjars/chart.js/4.6.4/";
 
   private PageWriter() {}
 

@@ -22,7 +22,7 @@ final class ClassCache implements Cache {
   private static final String SUFFIX = ".zip";
 
   /** The version of the cache format and of the compiler. */
-  private static final String VERSION = "-5-endive-1.0.0" + SUFFIX;
+  private static final String VERSION = "-5-endive-1.3.1" + SUFFIX;
 
   private final Path folder;
   private final Path file;
