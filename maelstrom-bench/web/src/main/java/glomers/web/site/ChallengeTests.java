@@ -49,14 +49,15 @@ final class ChallengeTests {
 
   /**
    * Returns the quick runs of the command line with their seeds, and then a few runs with a light
-   * load. They may have too few operations for a verdict, which is not a failure.
+   * load and the scenario's partitions. They may have too few operations for a verdict, which is
+   * not a failure.
    */
   static ArrayNode quick(Challenge challenge) {
     ArrayNode runs = Json.array();
     challenge
         .quickRuns(Settings.NONE)
         .forEach(run -> runs.add(Json.object().put("flags", text(run)).put("seed", runs.size())));
-    Settings light = Settings.NONE.with(RATE, LIGHT_RATE);
+    Settings light = challenge.hardest().with(RATE, LIGHT_RATE);
     if (challenge.hardest().number(NODE_COUNT) > MAX_SMALL_CLUSTER) {
       light = light.with(TIME_LIMIT, LIGHT_SECONDS);
     }
