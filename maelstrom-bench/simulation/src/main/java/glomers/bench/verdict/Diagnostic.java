@@ -1,5 +1,6 @@
 package glomers.bench.verdict;
 
+import glomers.bench.checker.UniqueIdsChecker;
 import glomers.bench.checker.kafka.KafkaChecker;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.PlainText;
@@ -43,14 +44,15 @@ public record Diagnostic(Kind kind, String sentence, String type) {
 
   /**
    * Returns whether one of the types is a reply to a closed client, after which Maelstrom stops
-   * reading a node, or offsets that exhaust the memory of its checker. A message during {@code
-   * init} is only remarked on, because Maelstrom has usually started its receiver by then.
+   * reading a node, or a value on which its checker fails. A message during {@code init} is only
+   * remarked on, because Maelstrom has usually started its receiver by then.
    */
   public static boolean mayFailOnMaelstrom(Set<String> types) {
     return Stream.of(
             typeOfRisk(ProtocolError.Kind.LATE),
             typeOfRisk(ProtocolError.Kind.TWICE),
-            KafkaChecker.HUGE_OFFSETS)
+            KafkaChecker.HUGE_OFFSETS,
+            UniqueIdsChecker.INCOMPARABLE_IDS)
         .anyMatch(types::contains);
   }
 

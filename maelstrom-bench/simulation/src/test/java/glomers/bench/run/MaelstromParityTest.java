@@ -261,6 +261,21 @@ final class MaelstromParityTest {
         .isEqualTo("VALID  log" + (mayFail ? Diagnostic.MAELSTROM_MAY_FAIL : ""));
   }
 
+  @Test
+  void ids_that_are_objects_are_valid_but_may_fail_on_maelstrom() {
+    Consumer<SmallNode> generator =
+        node -> {
+          long[] next = {0};
+          node.on("generate", request -> request.reply("id", Map.of(node.name, next[0]++)));
+        };
+
+    RunVerdict verdict =
+        CheckedRun.recorded(BuggyNodes.test("unique-ids", 2, "", generator)).verdict();
+
+    assertThat(Summary.verdictLine("IDs", verdict, false))
+        .isEqualTo("VALID  IDs" + Diagnostic.MAELSTROM_MAY_FAIL);
+  }
+
   private static void beat(Context context, KeyValueStore<Long> store) {
     store.read("beat", outcome -> {});
     context.after(Duration.ofMillis(100), () -> beat(context, store));
