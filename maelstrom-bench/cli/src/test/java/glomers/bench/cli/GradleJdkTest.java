@@ -3,12 +3,14 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.project.Repository;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -26,6 +28,10 @@ final class GradleJdkTest {
   }
 
   private String start(String build, String properties) throws Exception {
+    return start(build, properties, directory.resolve("jdk17").toString());
+  }
+
+  private String start(String build, String properties, String javaHome) throws Exception {
     Repository repository = Repository.in(directory);
     repository.write("build.gradle.kts", build);
     repository.write(
@@ -37,9 +43,14 @@ final class GradleJdkTest {
     repository.write("../jdk17/release", "JAVA_VERSION=\"17.0.15\"\n");
     Map<String, String> environment =
         Map.of(
-            "JAVA_HOME", directory.resolve("jdk17").toString(),
-            "GRADLE_USER_HOME", directory.toString(),
-            "XDG_CACHE_HOME", directory.resolve("cache").toString());
+            "JAVA_HOME",
+            javaHome,
+            "PATH",
+            directory.resolve("stubs") + File.pathSeparator + System.getenv("PATH"),
+            "GRADLE_USER_HOME",
+            directory.toString(),
+            "XDG_CACHE_HOME",
+            directory.resolve("cache").toString());
     return BenchCli.inOwnJvm(repository.root(), environment, "1 --no-store").err();
   }
 
@@ -63,6 +74,21 @@ final class GradleJdkTest {
       throws Exception {
     assertThat(start("kotlin { jvmToolchain(" + Runtime.version().feature() + ") }", properties))
         .contains("/jdk17 with", "installations.fromEnv=JDK20,JDK21,BENCH_JDK", "and " + OWN_HOME);
+  }
+
+  /** The folder {@code jre21} has no compiler, and JDK 8 names a subfolder as its home. */
+  @ParameterizedTest
+  @CsvSource({"jdk17, jre21", "jdk17/jre, jre21", "jre21, jdk17"})
+  void without_java_home_gradle_runs_on_the_jdk_behind_the_stubs_on_the_path(
+      String homeOfJava, String homeOfJavac) throws Exception {
+    String stub = "#!/bin/sh\necho '    java.home = %s' >&2\n";
+    Repository repository = Repository.in(directory);
+    repository.writeExecutable("../stubs/java", stub.formatted(directory.resolve(homeOfJava)));
+    repository.writeExecutable("../stubs/javac", stub.formatted(directory.resolve(homeOfJavac)));
+    repository.write("../jre21/release", "JAVA_VERSION=\"21.0.7\"\n");
+    repository.write("../jdk17/bin/javac", "");
+
+    assertThat(start("plugins { java }", "", "")).contains("/jdk17 with");
   }
 
   @Test

@@ -76,7 +76,11 @@ final class NewerJdkTest {
     repository.writeExecutable("../jdk/bin/javac", "#!/bin/sh\nexit 1\n");
     repository.writeExecutable(
         "../jdk/bin/java",
-        "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' EchoNode\n"
+        """
+        #!/bin/sh
+        case $1 in -XshowSettings*) echo "    java.home = ${0%%/bin/java}" >&2; exit ;; esac
+        exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' EchoNode
+        """
             .formatted(System.getProperty("java.home"), unmarked + File.pathSeparator + classPath));
   }
 

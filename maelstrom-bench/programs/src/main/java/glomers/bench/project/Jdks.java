@@ -1,8 +1,13 @@
 package glomers.bench.project;
 
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +27,14 @@ final class Jdks {
       Pattern.compile("JavaLanguageVersion|jvmToolchain");
 
   private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+
+  /** The commands that print {@link #HOME_SETTING}. The second one helps if the first is a JRE. */
+  private static final List<List<String>> HOME_QUERIES =
+      List.of(
+          List.of("java", "-XshowSettings:properties", "-version"),
+          List.of("javac", "-J-XshowSettings:properties", "-version"));
+
+  private static final Pattern HOME_SETTING = Pattern.compile("(?m)^ +java\\.home = (.+)$");
 
   /** The position of a class file's major version (JVMS 4.1). */
   static final int MAJOR_VERSION_OFFSET = 6;
@@ -68,7 +81,29 @@ final class Jdks {
   private static Stream<Path> ofUser() {
     return Stream.concat(
         Stream.ofNullable(System.getenv("JAVA_HOME")).filter(home -> !home.isBlank()).map(Path::of),
-        Script.onPath("javac").stream().map(it -> SourceTree.real(it).getParent().getParent()));
+        HOME_QUERIES.stream().flatMap(query -> askForHome(query).stream()));
+  }
+
+  /**
+   * Asks a tool on the {@code PATH} for its JDK, and returns nothing if it belongs to a JRE. Links
+   * would not lead there, because macOS, asdf, mise and jenv put stubs on the {@code PATH}.
+   */
+  private static Optional<Path> askForHome(List<String> query) {
+    try {
+      Process tool = new ProcessBuilder(query).redirectErrorStream(true).start();
+      tool.getOutputStream().close();
+      try (BufferedReader settings = tool.inputReader()) {
+        return HOME_SETTING
+            .matcher(settings.readAllAsString())
+            .results()
+            .map(setting -> Path.of(setting.group(1)))
+            .map(home -> home.endsWith("jre") ? home.getParent() : home) // as in JDK 8
+            .filter(home -> Files.exists(home.resolve("bin/javac")))
+            .findFirst();
+      }
+    } catch (IOException _) {
+      return Optional.empty(); // the tool is not installed
+    }
   }
 
   private static int version(Path home) {
