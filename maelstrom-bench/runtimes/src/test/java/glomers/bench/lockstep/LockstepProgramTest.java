@@ -306,6 +306,78 @@ final class LockstepProgramTest {
     simulate("node.py", String.format(Locale.ROOT, node, loop)).assertValid();
   }
 
+  /** From Python 3.12 on, no instruction belongs to the line {@code global}. */
+  @Test
+  void a_for_loop_keeps_its_pace_if_the_first_line_of_its_body_has_no_code() throws IOException {
+    String node =
+        """
+        import json, select, sys, time
+        def wait():
+            for _ in range(5000):
+                global ready
+                ready = select.select([sys.stdin], [], [], 0)[0]
+        def reply(m):
+            body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+            print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        init = json.loads(sys.stdin.readline())
+        start = time.monotonic()
+        wait()
+        assert time.monotonic() - start < 3
+        reply(init)
+        for line in sys.stdin:
+            reply(json.loads(line))
+        """;
+    simulate("node.py", node).assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pass", "str(1)"})
+  void a_spinning_node_that_raises_is_reported_at_the_line_that_raised(String idle)
+      throws IOException {
+    String node =
+        """
+        import json, select, sys
+        while True:
+            if not select.select([sys.stdin], [], [], 0)[0]:
+                %s
+                continue
+            m = json.loads(sys.stdin.readline())
+            body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+            if m["body"]["type"] == "echo":
+                body["echo"] = m["body"]["ecko"]
+            print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        """;
+    assertThat(outputOf("node.py", String.format(Locale.ROOT, node, idle)))
+        .contains("KeyError: 'ecko' at node.py:10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "os.set_blocking(0, False)",
+        "fcntl.fcntl(sys.stdin, fcntl.F_SETFL, fcntl.fcntl(sys.stdin, fcntl.F_GETFL) | os.O_NONBLOCK)"
+      })
+  void a_node_that_begins_by_making_stdin_non_blocking_does_not_wait_for_input(String setup)
+      throws IOException {
+    String node =
+        """
+        import fcntl, json, os, sys, time
+        %s
+        held = []
+        while True:
+            line = sys.stdin.readline()
+            if line:
+                held.append(json.loads(line))
+            elif held:  # the node replies only after a read has found no input
+                m = held.pop(0)
+                body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+            else:
+                time.sleep(0.01)
+        """;
+    simulate("node.py", String.format(Locale.ROOT, node, setup)).assertValid();
+  }
+
   @Test
   void a_plan_keeps_the_pace_at_which_its_spinning_loop_was_recorded() throws IOException {
     String node =
