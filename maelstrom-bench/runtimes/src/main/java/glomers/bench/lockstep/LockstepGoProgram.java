@@ -1,5 +1,6 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
@@ -45,15 +46,6 @@ import java.util.stream.Stream;
  */
 public final class LockstepGoProgram implements ProgramSource {
 
-  /**
-   * The scheduler version that marks a plan of this runtime. Earlier releases simulated Go sources
-   * as WebAssembly, and their plans replay only that way.
-   */
-  private static final long SCHEDULER_VERSION = 4;
-
-  /** Marks the plans of releases whose nodes had no network interfaces. */
-  private static final long VERSION_WITHOUT_INTERFACES = 3;
-
   private static final int FIRST_PROCESS = 100;
 
   /**
@@ -93,13 +85,13 @@ public final class LockstepGoProgram implements ProgramSource {
 
   /** Returns whether a plan was recorded with this runtime. */
   public static boolean hasRecorded(Plan plan) {
-    return plan.hasSchedulerVersion(SCHEDULER_VERSION)
-        || plan.hasSchedulerVersion(VERSION_WITHOUT_INTERFACES);
+    return plan.hasSchedulerVersion(SchedulerVersion.GO_INTERFACES)
+        || plan.hasSchedulerVersion(SchedulerVersion.GO_IN_LOCKSTEP);
   }
 
   @Override
   public OptionalLong schedulerVersion() {
-    return OptionalLong.of(SCHEDULER_VERSION);
+    return OptionalLong.of(SchedulerVersion.GO_INTERFACES);
   }
 
   private NodeServer supervisor(List<String> arguments) {
@@ -128,7 +120,7 @@ public final class LockstepGoProgram implements ProgramSource {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
         preemptionShare = policy.sharePerNode(chance.seed(), count);
-        hasInterfaces = decisions.schedulerVersion() != VERSION_WITHOUT_INTERFACES;
+        hasInterfaces = decisions.schedulerVersion() != SchedulerVersion.GO_IN_LOCKSTEP;
         return nodes.create(output, chance, decisions);
       };
     }
@@ -141,7 +133,9 @@ public final class LockstepGoProgram implements ProgramSource {
         // As under tracing, later incarnations sample fewer preemption points.
         var machine =
             new LockstepGuest.Machine(
-                SCHEDULER_VERSION, preemptionShare / starts.incrementAndGet(), hasInterfaces);
+                PollingBackoff.Mode.NONE,
+                preemptionShare / starts.incrementAndGet(),
+                hasInterfaces);
         return new LockstepGuest(
             supervisor(arguments), launch.file(), files, nextProcess++, machine, world);
       };

@@ -44,11 +44,11 @@ final class LockstepGuest extends StreamGuest {
   /**
    * The properties of a node's simulated machine that differ between runs.
    *
-   * @param schedulerVersion selects the polling loops that are slowed down
+   * @param backoff selects the polling loops that are slowed down
    * @param preemptionShare the fraction of the preemption points at which a thread pauses
    * @param hasInterfaces whether a Go node can list network interfaces
    */
-  record Machine(long schedulerVersion, double preemptionShare, boolean hasInterfaces) {}
+  record Machine(PollingBackoff.Mode backoff, double preemptionShare, boolean hasInterfaces) {}
 
   private final NodeServer server;
   private final Path program;
@@ -129,7 +129,7 @@ final class LockstepGuest extends StreamGuest {
     long seed = world.random().nextLong(Long.MAX_VALUE);
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
-            + (files.areKept() + " " + machine.schedulerVersion + " " + recordsOrigins + " ")
+            + (files.areKept() + " " + machine.backoff + " " + recordsOrigins + " ")
             + (world.clock().wallTickNanos() + " " + machine.hasInterfaces + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }

@@ -1,5 +1,6 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
@@ -89,12 +90,6 @@ public final class LockstepProgram implements ProgramSource {
    */
   private static final Pattern UNSUPPORTED_OPTION =
       Pattern.compile("-[a-zA-Z]*[IES][a-zA-Z]*|--(import|(experimental-)?loader)(=.*)?");
-
-  /**
-   * Marks the plans in which a loop that spins without a clock can be slowed down. Version 2 slows
-   * down only a loop that reads the clock, and version 1 slows down none.
-   */
-  private static final long SCHEDULER_VERSION = 5;
 
   /**
    * The number of distinct hash seeds. Real Python processes each pick a random seed for string
@@ -242,13 +237,14 @@ public final class LockstepProgram implements ProgramSource {
   private final class Run implements ProgramSource {
     private int started;
     private int firstSalt;
-    private long schedulerVersion = SCHEDULER_VERSION;
+    private PollingBackoff.Mode backoff = PollingBackoff.Mode.SPINNING;
 
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
-        schedulerVersion = decisions.schedulerVersion(SCHEDULER_VERSION);
+        backoff =
+            PollingBackoff.Mode.of(decisions.schedulerVersion(SchedulerVersion.SLOW_SPINNING));
         return nodes.create(output, chance, decisions);
       };
     }
@@ -262,7 +258,7 @@ public final class LockstepProgram implements ProgramSource {
         }
         try {
           NodeServer interpreter = interpreter(arguments, firstSalt + started);
-          var machine = new LockstepGuest.Machine(schedulerVersion, 0, false);
+          var machine = new LockstepGuest.Machine(backoff, 0, false);
           return new LockstepGuest(
               interpreter, launch.file(), files, FIRST_PROCESS + started++, machine, world);
         } catch (UncheckedIOException e) {

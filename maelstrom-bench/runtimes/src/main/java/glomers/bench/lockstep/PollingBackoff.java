@@ -1,5 +1,6 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.engine.SchedulerVersion;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -14,6 +15,22 @@ import java.util.concurrent.TimeUnit;
  * <p>The limit is 20 ms, and only a single-threaded Python node is affected.
  */
 final class PollingBackoff {
+
+  /** Selects the loops that are slowed down. The prelude's {@code bench.py} reads these names. */
+  enum Mode {
+    NONE,
+    /** Only the loops that read the clock. */
+    CLOCKED,
+    /** Also the loops that do nothing but poll. */
+    SPINNING;
+
+    static Mode of(long schedulerVersion) {
+      if (schedulerVersion <= SchedulerVersion.FIRST) {
+        return NONE;
+      }
+      return schedulerVersion == SchedulerVersion.SLOW_POLLING ? CLOCKED : SPINNING;
+    }
+  }
 
   private static final long MAX_POLLING_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -36,7 +36,8 @@
  *   <li>A random seed.
  *   <li>The process ID.
  *   <li>{@code true} if the node's files survive a kill ({@code --keep-files}).
- *   <li>The plan's scheduler version, which selects the loops that send {@code i} frames.
+ *   <li>The name of a {@code PollingBackoff.Mode}, which selects the loops that send {@code i}
+ *       frames.
  *   <li>{@code true} if the node must report the events of its tasks.
  *   <li>The resolution of the wall clock, in nanoseconds.
  *   <li>{@code true} if a Go node has network interfaces.

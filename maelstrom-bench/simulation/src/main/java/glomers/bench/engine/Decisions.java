@@ -56,7 +56,7 @@ public interface Decisions {
     PREEMPTION("preemptedMillis"),
     /** How many instructions the thread executes after the preemption point before it pauses. */
     PREEMPTION_STEPS("afterInstructions"),
-    /** The version of the scheduler that runs a node's threads and ends their sleeps. */
+    /** The {@link SchedulerVersion} that runs a node's threads and ends their sleeps. */
     SCHEDULER_VERSION("schedulerVersion"),
     /** The time between the first starts of two consecutive nodes, in nanoseconds. */
     STAGGER("staggerMillis");
@@ -92,27 +92,22 @@ public interface Decisions {
   /** Returns the subject with the given name. Call it once per name, and keep the result. */
   Subject about(String name);
 
-  /**
-   * Returns whether these decisions come from a version 1 plan. Such a plan must be replayed with
-   * the version 1 scheduler, which wakes idle threads more often than the current one.
-   */
+  /** Returns whether these decisions must be replayed with {@link SchedulerVersion#FIRST}. */
   default boolean needFirstScheduler() {
-    return schedulerVersion() == 1;
+    return schedulerVersion() == SchedulerVersion.FIRST;
   }
 
-  /**
-   * Returns the scheduler version that marks the plan of these decisions, or 2 if there is no such
-   * mark.
-   */
+  /** Returns the scheduler version of these decisions, without marking the plan of a new run. */
   default long schedulerVersion() {
-    return schedulerVersion(2);
+    return schedulerVersion(SchedulerVersion.SLOW_POLLING);
   }
 
   /**
    * Returns a plan's scheduler version or, for a new run, the given one, which its plan records.
    */
   default long schedulerVersion(long current) {
-    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> current);
+    return about(ALL_NODES)
+        .decide(Kind.SCHEDULER_VERSION, 0, 0, SchedulerVersion.SLOW_POLLING, _ -> current);
   }
 
   /** Returns random decisions. Each has its own generator, derived from its name. */

@@ -9,6 +9,7 @@ import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.file.UserText;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
@@ -355,7 +356,7 @@ public final class PlanFile {
     List<String> arguments = content.arguments();
     if (content.version() == 1) {
       arguments = StoredOptions.withCurrentStep(options.workload(), arguments);
-      decisions.put(Plan.SCHEDULER, 1L);
+      decisions.put(Plan.SCHEDULER, SchedulerVersion.FIRST);
     }
     if (content.version() <= 2 && content.clock().orElse(Clock.VIRTUAL) == Clock.VIRTUAL) {
       decisions.put(new DecisionName(Kind.STAGGER, Decisions.ALL_NODES, 0, 0), 0L);
