@@ -11,6 +11,7 @@ import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ final class Storm {
   }
 
   /**
-   * Returns the first lap of the loop in which a chain ends, from a message up to its recurrence.
+   * Returns a typical lap of the loop in which a chain ends, from a message up to its recurrence.
    * Unless the run was aborted, the payload must keep recurring too, because a long conversation
    * can also make progress.
    */
@@ -126,8 +127,30 @@ final class Storm {
             IntStream.range(previous, last)
                 .map(index -> kinds.indexOf(kinds.get(index)))
                 .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index));
-    int length = 1 + kinds.subList(first + 1, kinds.size()).indexOf(kinds.get(first));
-    return Optional.of(chain.subList(first, first + length + 1));
+    return Optional.of(typicalLap(chain, kinds, kinds.get(first)));
+  }
+
+  /**
+   * Cuts a chain into laps at each message of one kind, and returns the first lap that takes the
+   * most frequent course. Other laps may contain messages that do not keep the loop going, such as
+   * those that create a missing key. In a tie, the lap with fewer one-time messages wins.
+   */
+  private static List<Message> typicalLap(List<Message> chain, List<String> kinds, String start) {
+    int[] starts =
+        IntStream.range(0, kinds.size()).filter(index -> kinds.get(index).equals(start)).toArray();
+    List<List<String>> laps =
+        IntStream.range(1, starts.length)
+            .mapToObj(lap -> kinds.subList(starts[lap - 1], starts[lap]))
+            .toList();
+    Map<List<String>, Long> lapCounts = laps.stream().collect(groupingBy(lap -> lap, counting()));
+    Map<String, Long> kindCounts = kinds.stream().collect(groupingBy(kind -> kind, counting()));
+    Comparator<List<String>> byOneTimeMessages =
+        Comparator.comparing(lap -> lap.stream().filter(kind -> kindCounts.get(kind) == 1).count());
+    Comparator<List<String>> byFrequency = Comparator.comparing(lapCounts::get);
+    int typical =
+        laps.indexOf(
+            Collections.max(laps, byFrequency.thenComparing(byOneTimeMessages.reversed())));
+    return chain.subList(starts[typical], starts[typical + 1] + 1);
   }
 
   /**

@@ -7,6 +7,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which messages and source lines explain a run that a message storm has aborted. */
@@ -126,6 +127,31 @@ final class StormTest {
             "and seq-kv replied “cas_ok”",
             "After a lap of 2 messages")
         .doesNotContain("forward what they have already seen");
+  }
+
+  /** The storm may be aborted so early that no lap is more frequent than the first. */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1, 20", "3, 20"})
+  void a_lap_leaves_out_the_messages_that_only_begin_the_loop(int firstLaps, int laterLaps) {
+    for (int lap = 0; lap < firstLaps; lap++) {
+      request("n0", "seq-kv", "read", 20);
+      reply("seq-kv", "n0", "error");
+      call("n0", "seq-kv", "write", 23);
+      call("n0", "seq-kv", "cas", 28);
+    }
+    for (int lap = 0; lap < laterLaps; lap++) {
+      call("n0", "seq-kv", "read", 20);
+      call("n0", "seq-kv", "cas", 28);
+    }
+    request("n0", "seq-kv", "read", 20);
+
+    assertThat(scenes.screen())
+        .containsSubsequence(
+            "seq-kv replied “read_ok”",
+            "After a lap of 4 messages",
+            "--> node.py:20",
+            "--> node.py:28")
+        .doesNotContain("--> node.py:23");
   }
 
   @Test
