@@ -18,10 +18,11 @@ final class LogFilesTest {
       """
       import glomers.core.message.EchoVerbs.*;
       import java.util.logging.*;
-      void main() throws IOException {
-        for (int handler = 0; handler < 4; handler++) {
+      void main() throws Exception {
+        for (int handler = 0; handler < 3; handler++) {
           Logger.getLogger("node").addHandler(new FileHandler("node.log"));
         }
+        Logger.getLogger("node").addHandler(FileHandler.class.getConstructor(String.class).newInstance("node.log"));
         glomers.core.runtime.Nodes.run(new String[0], Request.class, context -> request ->
             context.reply(request, new EchoOk(((Echo) request.body()).echo())));
       }
