@@ -54,11 +54,11 @@ final class Jdks {
    * Returns the user's default JDK, unless the build tool itself requires a newer one. The bench's
    * own JDK is only the second choice, because older plugins and versions of Gradle fail on it.
    */
-  static Path toBuild(String configuration) {
+  static Path toBuild(Path project, String configuration) {
     // Gradle compiles with a project's toolchain, whichever JDK it runs on.
     boolean hasToolchain = GRADLE_TOOLCHAIN.matcher(configuration).find();
     int required = Math.max(1, hasToolchain ? 0 : highest(REQUIRED_JAVA, configuration));
-    return ofUser().findFirst().filter(home -> version(home) >= required).orElse(OWN_HOME);
+    return ofUser(project).findFirst().filter(home -> version(home) >= required).orElse(OWN_HOME);
   }
 
   /**
@@ -68,7 +68,7 @@ final class Jdks {
    * @throws ProjectException if the user has no such JDK
    */
   static Path toRun(Path program, int required, Path preferred) {
-    return Stream.concat(Stream.of(preferred), ofUser())
+    return Stream.concat(Stream.of(preferred), ofUser(Path.of(".")))
         .filter(home -> required <= OWN_VERSION || version(home) >= required)
         .findFirst()
         .orElseThrow(() ->
@@ -77,20 +77,25 @@ final class Jdks {
                 program, required, OWN_VERSION));
   }
 
-  /** Returns the JDK in {@code JAVA_HOME}, followed by the one on the {@code PATH}. */
-  private static Stream<Path> ofUser() {
+  /**
+   * Returns the JDK in {@code JAVA_HOME}, followed by the one on the {@code PATH}.
+   *
+   * @param directory the working directory, by which a version manager chooses the JDK
+   */
+  private static Stream<Path> ofUser(Path directory) {
     return Stream.concat(
         Stream.ofNullable(System.getenv("JAVA_HOME")).filter(home -> !home.isBlank()).map(Path::of),
-        HOME_QUERIES.stream().flatMap(query -> askForHome(query).stream()));
+        HOME_QUERIES.stream().flatMap(query -> askForHome(query, directory).stream()));
   }
 
   /**
    * Asks a tool on the {@code PATH} for its JDK, and returns nothing if it belongs to a JRE. Links
    * would not lead there, because macOS, asdf, mise and jenv put stubs on the {@code PATH}.
    */
-  private static Optional<Path> askForHome(List<String> query) {
+  private static Optional<Path> askForHome(List<String> query, Path directory) {
     try {
-      Process tool = new ProcessBuilder(query).redirectErrorStream(true).start();
+      Process tool =
+          new ProcessBuilder(query).directory(directory.toFile()).redirectErrorStream(true).start();
       tool.getOutputStream().close();
       try (BufferedReader settings = tool.inputReader()) {
         return HOME_SETTING

@@ -29,7 +29,7 @@ enum JvmBuildTool {
       List<Path> poms = pomsUpToRoot(module);
       Path root = poms.getLast().getParent();
       String configuration = SourceTree.text(poms);
-      Path javaHome = Jdks.toBuild(configuration);
+      Path javaHome = Jdks.toBuild(root, configuration);
       String maven = wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn");
       var build = new MavenBuild(module, root, maven, javaHome, builder);
       IncrementalBuild.run(root, build, builder);
@@ -64,7 +64,7 @@ enum JvmBuildTool {
       Map<String, String> environment =
           Map.of(
               "JAVA_HOME",
-              Jdks.toBuild(configuration).toString(),
+              Jdks.toBuild(root, configuration).toString(),
               "BENCH_JDK",
               Jdks.OWN_HOME.toString());
       builder.run(root, command, environment, "https://gradle.org/install");
