@@ -1,5 +1,6 @@
 package glomers.core.runtime.startup;
 
+import glomers.core.message.Body;
 import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
@@ -13,6 +14,7 @@ import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.LineReader;
 import glomers.core.runtime.wire.MessageCodec;
 import glomers.core.runtime.wire.MessageEncoder;
+import glomers.core.runtime.wire.MessageTypes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,19 +26,21 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Warms up the JVM while the cluster is starting, by running throwaway nodes whose output is
- * discarded. This is safe because a node has no side effects outside its {@code Context}.
+ * discarded. A program with a script must therefore have no side effects outside its {@code
+ * Context}.
  *
  * <p>A cold JVM pays twice. The first message of a type loads and links code, which takes about 10
  * ms; {@link #loadCode} does that in advance. The next few hundred messages are interpreted while
  * the JIT compiler works. When 25 JVMs do that at once on two cores, they delay each other's
  * messages by hundreds of milliseconds; {@link #compileCode} moves that work before the load.
  *
- * <p>The warm-up runs only if the jar has sample messages in {@code META-INF/training.jsonl}. In a
- * cluster of ten or more nodes, a node withholds {@code init_ok} until the warm-up has finished or
- * the node has run for three seconds.
+ * <p>The warm-up runs only if the jar has sample messages in {@code META-INF/training.jsonl}, or if
+ * the process was started with a {@link StandIn}. In a cluster of ten or more nodes, a node
+ * withholds {@code init_ok} until the warm-up has finished or the node has run for three seconds.
  */
 public final class WarmUp implements Platform, Disk {
 
@@ -74,10 +78,16 @@ public final class WarmUp implements Platform, Disk {
    */
   public WarmUp(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec)
       throws IOException {
+    this(program, arguments, codec, SCRIPT);
+  }
+
+  private WarmUp(
+      NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec, String scriptName)
+      throws IOException {
     this.program = program;
     this.arguments = arguments;
     this.codec = codec;
-    try (InputStream in = WarmUp.class.getResourceAsStream(SCRIPT)) {
+    try (InputStream in = WarmUp.class.getResourceAsStream(scriptName)) {
       script = in == null ? new byte[0] : readableLines(in, codec);
     }
     encoder = codec.newEncoder(output::writeBytes);
@@ -104,14 +114,41 @@ public final class WarmUp implements Platform, Disk {
       sendInitOk.run();
     }
     try {
-      WarmUp warmUp = new WarmUp(program, arguments, codec);
+      WarmUp warmUp =
+          Boolean.getBoolean(StandIn.PROPERTY)
+              ? withStandIn(program, codec)
+              : new WarmUp(program, arguments, codec);
       warmUp.loadCode();
       if (isThorough) {
         warmUp.compileCode(hasTimeLeft);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | LinkageError e) {
       log.println("the warm-up failed: " + e);
     }
+  }
+
+  /**
+   * Prepares a warm-up that creates no node and no message of the given program. Jackson only
+   * inspects the program's message types, which the stand-in does not use.
+   */
+  static WarmUp withStandIn(NodeProgram<?, ?> program, MessageCodec codec) throws IOException {
+    messageTypesOf(program).forEach(codec::prepare);
+    NodeProgram<?, ?> standIn = StandIn.program();
+    return new WarmUp(standIn, List.of(), MessageCodec.forProgram(standIn), StandIn.SCRIPT);
+  }
+
+  /**
+   * Returns the records of a program's requests and peer messages. A program does not list the
+   * types of its replies, so the result includes the other bodies of the same top-level classes.
+   */
+  static List<Class<? extends Body>> messageTypesOf(NodeProgram<?, ?> program) {
+    return Stream.of(program.requestType(), program.peerMessageType())
+        .flatMap(family -> MessageTypes.membersOf(family).stream())
+        .flatMap(member -> Stream.of(member.getNestMembers()))
+        .filter(type -> !type.isInterface() && Body.class.isAssignableFrom(type))
+        .distinct()
+        .<Class<? extends Body>>map(type -> type.asSubclass(Body.class))
+        .toList();
   }
 
   /**

@@ -47,6 +47,13 @@ public final class BodyFormat {
     return databindOfOthers;
   }
 
+  /** See {@link MessageCodec#prepare}. */
+  void prepare(Class<? extends Body> type, Validation validation) {
+    if (BodyCodecs.of(type).isEmpty()) {
+      databind(type).prepare(type, validation);
+    }
+  }
+
   /** Reads a body without validation. */
   public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
     return bind(bytes, offset, length, type, Validation.NONE);

@@ -91,6 +91,17 @@ public final class Databind {
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
   }
 
+  /** Introspects a type. A mapper does that when it creates a writer or reader, and caches it. */
+  void prepare(Class<? extends Body> type, Validation validation) {
+    binder.writerFor(type);
+    binder.readerFor(type); // a sender checks that its message is readable
+    switch (validation) {
+      case NONE -> {}
+      case STRICT -> completeBinder.readerFor(type);
+      case CLIENT -> requestBinder.readerFor(type);
+    }
+  }
+
   /** Writes a body's fields as a JSON object. */
   public void encode(Body body, OutputStream out) {
     forSameType(body).writeValue(out, body);

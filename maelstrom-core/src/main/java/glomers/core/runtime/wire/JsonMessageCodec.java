@@ -84,6 +84,12 @@ final class JsonMessageCodec implements MessageCodec {
     return bodies;
   }
 
+  @Override
+  public void prepare(Class<? extends Body> type) {
+    MessageTypes.namesOf(type);
+    bodies.prepare(type, isRequest(type) ? Validation.CLIENT : ofPeers);
+  }
+
   // ------------------------------------------------------------------------------- reading
 
   @Override

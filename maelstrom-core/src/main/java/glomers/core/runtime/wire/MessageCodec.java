@@ -44,6 +44,9 @@ public interface MessageCodec {
   /** Returns whether a line is short and valid, and needs no fallback from a generated codec. */
   boolean isRegular(byte[] line);
 
+  /** Does the work that the first message of a type would cause, without creating a message. */
+  void prepare(Class<? extends Body> type);
+
   /** Returns a key that a peer's message lacked, at any depth. */
   Optional<String> missingKey(Inbound.Delivered delivered);
 
