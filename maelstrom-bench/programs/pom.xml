@@ -48,6 +48,42 @@
 
   <build>
     <plugins>
+      <!-- WarmJar gives a reader's node the launcher, the JVM options and the training of our own programs. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>launcher</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/glomers/bench/project/launcher</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../../maelstrom-core/src/main/packaging</directory>
+                  <includes>
+                    <include>find-jdk.sh</include>
+                    <include>launch.sh</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../.mvn/scripts</directory>
+                  <includes>
+                    <include>train.sh</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>src/main/filtered</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The tests of the command line use the temporary repositories too. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

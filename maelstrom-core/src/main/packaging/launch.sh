@@ -38,6 +38,7 @@ case " $GLOMERS_JVM_OPTIONS" in
   *" -Xm"*) sharing=-Xshare:auto ;;
   *" -XX:+Use"*GC*) sharing=-Xshare:auto jvm_options="$jvm_options -XX:-UseSerialGC -XX:-UseParallelGC" ;;
 esac
+# A jar without classes of its own sets glomers_libraries to the rest of its class path.
 exec "$jdk/bin/java" -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -XX:-OmitStackTraceInFastThrow \
   -Xlog:disable -Xlog:all=error:stderr -Xlog:aot=off:stderr -Xlog:cds=off:stderr \
-  "$sharing" $jvm_options $GLOMERS_JVM_OPTIONS "-Dglomers.program=$0" -cp "$self" "$main_class" "$@"
+  "$sharing" $jvm_options $GLOMERS_JVM_OPTIONS "-Dglomers.program=$0" -cp "$self$glomers_libraries" "$main_class" "$@"

@@ -66,7 +66,7 @@ public record Builder(Path cache, Consumer<String> progress) {
     var content = new ByteArrayOutputStream();
     content.writeBytes(launch.script().getBytes(StandardCharsets.UTF_8));
     content.writeBytes(jar);
-    return write(file, content.toByteArray(), true);
+    return writeExecutable(file, content.toByteArray());
   }
 
   /** Copies one of this package's resources into the cache, and returns the copy. */
@@ -80,6 +80,10 @@ public record Builder(Path cache, Consumer<String> progress) {
 
   Path write(Path file, byte[] content) {
     return write(file, content, false);
+  }
+
+  Path writeExecutable(Path file, byte[] content) {
+    return write(file, content, true);
   }
 
   /** Replaces a file atomically, because another check may be using it. */

@@ -18,6 +18,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
@@ -130,8 +131,17 @@ final class Jars {
 
   /** Returns whether a file is a jar that includes {@code maelstrom-core}, or refers to it. */
   static boolean usesCore(Path file) {
-    try (var classPath = new URLClassLoader(new URL[] {file.toUri().toURL()}, null)) {
-      return classPath.findResource(CORE + "runtime/Nodes.class") != null || refersToCore(file);
+    try {
+      return contains(file, CORE + "runtime/Nodes.class") || refersToCore(file);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns whether a class folder, a jar, or the class path in its manifest has a resource. */
+  static boolean contains(Path entry, String resource) {
+    try (var classPath = new URLClassLoader(new URL[] {entry.toUri().toURL()}, null)) {
+      return classPath.findResource(resource) != null;
     } catch (IOException _) {
       return false;
     }
@@ -221,6 +231,19 @@ final class Jars {
     }
     command.addAll(arguments);
     return new Launch(file, command, Optional.empty(), Map.of());
+  }
+
+  /** Returns a jar with the files of a folder. */
+  static byte[] pack(Path folder) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (var jar = new JarOutputStream(bytes);
+        Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        jar.putNextEntry(new JarEntry(folder.relativize(file).toString()));
+        Files.copy(file, jar);
+      }
+    }
+    return bytes.toByteArray();
   }
 
   /** Returns a jar without classes, whose manifest refers to a class path. */

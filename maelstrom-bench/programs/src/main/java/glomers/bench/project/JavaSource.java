@@ -59,6 +59,11 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     return SourceTree.hasCode(source, OWN_PACKAGE);
   }
 
+  /** Returns whether a path is a source file that uses core, and that no launcher line starts. */
+  static boolean isCompiledWithCore(Path path) {
+    return isSource(path) && usesCore(path) && LauncherLine.command(path).isEmpty();
+  }
+
   /** Describes a source file, and compiles it unless its launcher line starts it. */
   static BuiltProgram describe(Path source, Builder builder, Target target) throws IOException {
     if (target.isOrdinaryProcess() || !usesCore(source)) {
@@ -87,6 +92,13 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
         source,
         Jdks.OWN_HOME,
         List.of("-Xmx256m", "--class-path", classPath(classes, source), main));
+  }
+
+  /** Compiles a source file into a folder that is deleted on exit. */
+  static JvmCommand command(Path source) {
+    JavaSource compiled = compile(source, TemporaryFolder.create());
+    return new JvmCommand(
+        Jdks.OWN_HOME, List.of(), classPathEntries(compiled.classes, source), compiled.className);
   }
 
   /**
@@ -210,13 +222,19 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
         : directory;
   }
 
-  /** Returns the class path with absolute paths, because nodes run in a different directory. */
   private static String classPath(Path classes, Path source) {
+    return classPathEntries(classes, source).stream()
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Returns absolute paths, because nodes run in a different directory. */
+  private static List<Path> classPathEntries(Path classes, Path source) {
     Stream<Path> bench =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of);
-    return Stream.concat(bench, libraries(source).stream())
-        .map(entry -> entry.toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator, classes + File.pathSeparator, ""));
+    return Stream.of(Stream.of(classes), bench, libraries(source).stream())
+        .flatMap(entries -> entries.map(Path::toAbsolutePath))
+        .toList();
   }
 }

@@ -138,20 +138,28 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
     return tool().title;
   }
 
-  /** Compiles the module, and writes an executable jar that refers to its class path. */
   @Override
   public BuiltProgram build(Builder builder, Target target) {
-    JvmBuildTool.Result result = tool().compile(module, builder);
+    return Jars.describe(writeJar(compile(builder), builder), target);
+  }
+
+  /** Writes an executable jar that refers to the compiled module's class path. */
+  Path writeJar(JvmCommand command, Builder builder) {
     Path jar = Path.of(builder.output(path) + ".jar");
-    List<String> arguments = new ArrayList<>(result.jvmOptions());
+    List<String> arguments = new ArrayList<>(command.options());
     arguments.addAll(List.of("-jar", jar.toString()));
-    CompiledClass mainClass = mainClass(result.classPath());
-    Path javaHome = Jdks.toRun(main, mainClass.requiredJava(), result.javaHome());
     builder.launcher(
         jar,
-        Jars.launch(jar, javaHome, arguments),
-        Jars.referringTo(result.classPath(), mainClass.name()));
-    return Jars.describe(jar, target);
+        Jars.launch(jar, command.javaHome(), arguments),
+        Jars.referringTo(command.classPath(), command.mainClass()));
+    return jar;
+  }
+
+  JvmCommand compile(Builder builder) {
+    JvmBuildTool.Result result = tool().compile(module, builder);
+    CompiledClass mainClass = mainClass(result.classPath());
+    Path javaHome = Jdks.toRun(main, mainClass.requiredJava(), result.javaHome());
+    return new JvmCommand(javaHome, result.jvmOptions(), result.classPath(), mainClass.name());
   }
 
   /** Finds the class in the compiler's output, because each language names it differently. */

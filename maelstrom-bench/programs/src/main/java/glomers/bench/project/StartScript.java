@@ -1,6 +1,7 @@
 package glomers.bench.project;
 
 import glomers.bench.launch.LaunchException;
+import glomers.bench.program.Launch;
 import java.nio.file.Path;
 
 /**
@@ -13,7 +14,7 @@ public final class StartScript {
   /** Takes the challenge, the program's path, and the script's path. */
   public static void main(String[] arguments) {
     try {
-      write(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]));
+      write(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]).toAbsolutePath());
     } catch (ProjectException | LaunchException e) {
       System.err.println(e.getMessage());
       System.exit(2);
@@ -24,7 +25,22 @@ public final class StartScript {
     Builder builder = Builder.inUserCache(System.err::println);
     Program program =
         new Project(Path.of("").toAbsolutePath(), builder).choose(challenge, path).program();
-    builder.launcher(
-        script.toAbsolutePath(), program.build(builder, Target.PROCESSES).process().orElseThrow());
+    // Training takes seconds, and only the broadcast challenges limit latency.
+    boolean needsWarmUp = Topic.of(challenge) == Topic.BROADCAST;
+    switch (program) {
+      case FileProgram file when needsWarmUp && JavaSource.isCompiledWithCore(file.path()) ->
+          WarmJar.write(script, JavaSource.command(file.path()), builder);
+      case JvmProgram module when needsWarmUp -> {
+        JvmCommand command = module.compile(builder);
+        if (WarmJar.suits(command)) {
+          WarmJar.write(script, command, builder);
+        } else {
+          builder.launcher(script, Launch.of(module.writeJar(command, builder)));
+        }
+      }
+      default ->
+          builder.launcher(
+              script, program.build(builder, Target.PROCESSES).process().orElseThrow());
+    }
   }
 }

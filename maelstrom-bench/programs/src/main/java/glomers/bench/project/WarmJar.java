@@ -1,0 +1,113 @@
+package glomers.bench.project;
+
+import static glomers.bench.flag.ShellWords.quote;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Packages a reader's broadcast node as the build packages our solutions: as a jar that begins with
+ * core's launcher, and has an ahead-of-time cache beside it. Without the cache and the warm-up, 25
+ * cold JVMs miss the course's latency limits by seconds.
+ *
+ * <p>Core's {@code StandIn} replaces the reader's node in both the training and the warm-up, so
+ * neither can change that node's fields or files.
+ */
+final class WarmJar {
+
+  // These names refer to the program's version of core, which need not be the bench's.
+  private static final String STAND_IN = "glomers.core.runtime.startup.StandIn";
+  private static final String STAND_IN_SCRIPT = "glomers/core/runtime/startup/stand-in.jsonl";
+  private static final String STAND_IN_OPTION = "-Dglomers.standIn=true";
+
+  private WarmJar() {}
+
+  /**
+   * Returns whether a program's version of core has the stand-in, and the program needs no JVM
+   * options that could conflict with the launcher's.
+   */
+  static boolean suits(JvmCommand program) {
+    return program.options().stream().allMatch("--enable-preview"::equals)
+        && program.classPath().stream().anyMatch(entry -> Jars.contains(entry, STAND_IN_SCRIPT));
+  }
+
+  /** Writes the executable jar, and trains its cache. */
+  static void write(Path file, JvmCommand program, Builder builder) {
+    Path cache = Path.of(file.toString().replaceFirst("\\.jar$", "") + ".aot"); // as in launch.sh
+    try {
+      // If the training failed, JDK 25 would run the old classes in an earlier cache.
+      Files.deleteIfExists(cache);
+      List<Path> jars = asJars(program.classPath(), file, builder);
+      var content = new ByteArrayOutputStream();
+      content.writeBytes(launcher(program, jars).getBytes(UTF_8));
+      content.writeBytes(Jars.referringTo(jars, program.mainClass()));
+      builder.writeExecutable(file, content.toByteArray());
+      train(file, builder);
+    } catch (IOException e) {
+      throw Builder.cannotWrite(file, e);
+    }
+    if (Files.notExists(cache)) {
+      builder
+          .progress()
+          .accept(
+              "The nodes will start slowly, because training their ahead-of-time cache failed. See "
+                  + file
+                  + ".training.log.");
+    }
+  }
+
+  private static String launcher(JvmCommand program, List<Path> jars) throws IOException {
+    List<String> options = new ArrayList<>(program.options());
+    options.add(STAND_IN_OPTION);
+    options.add(resource("launcher/jvm-options").strip());
+    return String.join(
+        "\n",
+        resource("launcher/find-jdk.sh"),
+        "JAVA_HOME=" + quote(program.javaHome().toString()),
+        "jvm_options=" + quote(String.join(" ", options)),
+        // The JVM does not cache the classes of jars that a manifest names by their URIs.
+        "glomers_libraries=" + quote(jars.stream().map(jar -> ":" + jar).collect(joining())),
+        "main_class=" + quote(program.mainClass()),
+        "[ -z \"$GLOMERS_TRAIN\" ] || main_class=" + STAND_IN,
+        resource("launcher/launch.sh"));
+  }
+
+  /** Packs each folder of a class path into a jar, because the JVM makes no cache otherwise. */
+  private static List<Path> asJars(List<Path> classPath, Path file, Builder builder)
+      throws IOException {
+    List<Path> jars = new ArrayList<>();
+    for (Path entry : classPath) {
+      Path jar = Path.of(file + ".classes", jars.size() + ".jar");
+      jars.add(Files.isDirectory(entry) ? builder.write(jar, Jars.pack(entry)) : entry);
+    }
+    return jars;
+  }
+
+  private static void train(Path file, Builder builder) throws IOException {
+    Path script =
+        builder.write(
+            builder.cache().resolve("stand-in.jsonl"),
+            resource("/" + STAND_IN_SCRIPT).getBytes(UTF_8));
+    List<String> command =
+        List.of(
+            "sh",
+            builder.resource("launcher/train.sh").toString(),
+            file.toString(),
+            script.toString());
+    builder.run(file.getParent(), command, Map.of(), "your system's packages");
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = WarmJar.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+}
