@@ -233,12 +233,12 @@ final class Jars {
     return new Launch(file, command, Optional.empty(), Map.of());
   }
 
-  /** Returns a jar with the files of a folder. */
-  static byte[] pack(Path folder) throws IOException {
+  /** Returns a jar with the classes of a folder. */
+  static byte[] packClasses(Path folder) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var jar = new JarOutputStream(bytes);
         Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
         jar.putNextEntry(new JarEntry(folder.relativize(file).toString()));
         Files.copy(file, jar);
       }

@@ -1,7 +1,9 @@
 package glomers.bench.project;
 
+import glomers.bench.course.Course;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.program.Launch;
+import glomers.bench.runner.Limits;
 import java.nio.file.Path;
 
 /**
@@ -25,8 +27,8 @@ public final class StartScript {
     Builder builder = Builder.inUserCache(System.err::println);
     Program program =
         new Project(Path.of("").toAbsolutePath(), builder).choose(challenge, path).program();
-    // Training takes seconds, and only the broadcast challenges limit latency.
-    boolean needsWarmUp = Topic.of(challenge) == Topic.BROADCAST;
+    // Training takes seconds, so it is reserved for the challenges that limit latency.
+    boolean needsWarmUp = !Course.select(challenge).getFirst().limits().equals(Limits.NONE);
     switch (program) {
       case FileProgram file when needsWarmUp && JavaSource.isCompiledWithCore(file.path()) ->
           WarmJar.write(script, JavaSource.command(file.path()), builder);
@@ -35,6 +37,10 @@ public final class StartScript {
         if (WarmJar.suits(command)) {
           WarmJar.write(script, command, builder);
         } else {
+          builder
+              .progress()
+              .accept(
+                  "The nodes will start slowly, and may exceed the latency limits. To let the bench prepare their JVMs, build on the current maelstrom-core, and set no JVM options.");
           builder.launcher(script, Launch.of(module.writeJar(command, builder)));
         }
       }

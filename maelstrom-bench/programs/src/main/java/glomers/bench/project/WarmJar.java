@@ -68,25 +68,33 @@ final class WarmJar {
     List<String> options = new ArrayList<>(program.options());
     options.add(STAND_IN_OPTION);
     options.add(resource("launcher/jvm-options").strip());
+    List<Path> folders = program.classPath().stream().filter(Files::isDirectory).toList();
     return String.join(
         "\n",
         resource("launcher/find-jdk.sh"),
         "JAVA_HOME=" + quote(program.javaHome().toString()),
         "jvm_options=" + quote(String.join(" ", options)),
         // The JVM does not cache the classes of jars that a manifest names by their URIs.
-        "glomers_libraries=" + quote(jars.stream().map(jar -> ":" + jar).collect(joining())),
+        "glomers_libraries=" + appended(jars),
+        // A program may open its resources as files. Training would reject the folders.
+        "[ -n \"$GLOMERS_TRAIN\" ] || glomers_libraries=$glomers_libraries" + appended(folders),
         "main_class=" + quote(program.mainClass()),
         "[ -z \"$GLOMERS_TRAIN\" ] || main_class=" + STAND_IN,
         resource("launcher/launch.sh"));
   }
 
-  /** Packs each folder of a class path into a jar, because the JVM makes no cache otherwise. */
+  /** Returns a shell word that extends a class path by the given entries. */
+  private static String appended(List<Path> entries) {
+    return quote(entries.stream().map(entry -> ":" + entry).collect(joining()));
+  }
+
+  /** Packs the classes of each folder into a jar, because the JVM makes no cache otherwise. */
   private static List<Path> asJars(List<Path> classPath, Path file, Builder builder)
       throws IOException {
     List<Path> jars = new ArrayList<>();
     for (Path entry : classPath) {
       Path jar = Path.of(file + ".classes", jars.size() + ".jar");
-      jars.add(Files.isDirectory(entry) ? builder.write(jar, Jars.pack(entry)) : entry);
+      jars.add(Files.isDirectory(entry) ? builder.write(jar, Jars.packClasses(entry)) : entry);
     }
     return jars;
   }

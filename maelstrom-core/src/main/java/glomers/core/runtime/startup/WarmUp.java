@@ -39,8 +39,9 @@ import java.util.stream.Stream;
  * messages by hundreds of milliseconds; {@link #compileCode} moves that work before the load.
  *
  * <p>The warm-up runs only if the jar has sample messages in {@code META-INF/training.jsonl}, or if
- * the process was started with a {@link StandIn}. In a cluster of ten or more nodes, a node
- * withholds {@code init_ok} until the warm-up has finished or the node has run for three seconds.
+ * the process was started with a {@link StandIn}, which then replaces those messages. In a cluster
+ * of ten or more nodes, a node withholds {@code init_ok} until the warm-up has finished or the node
+ * has run for three seconds.
  */
 public final class WarmUp implements Platform, Disk {
 
