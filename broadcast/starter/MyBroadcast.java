@@ -50,9 +50,12 @@ record Gossip(JsonNode value) implements Protocol {}
 @JsonTypeName("gossip_ok")
 record GossipOk() implements Reply {}
 
-/** Resends a message until its reply arrives. The wait doubles, from up to 300 ms to up to 1 s. */
+/**
+ * Resends a message until its reply arrives. The first wait is 250 to 500 ms, which is longer than
+ * a round trip in 3d. The wait then doubles, to at most 2 s.
+ */
 static final RetryPolicy UNTIL_ACKNOWLEDGED =
-    RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+    RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
 class MyNode implements Node<Request, Protocol> {
 
@@ -73,7 +76,7 @@ class MyNode implements Node<Request, Protocol> {
       // TODO (3a): store the value, and reply with new BroadcastOk().
       // TODO (3b): pass the value on to the other nodes.
       // TODO (3c): make sure that it arrives, although a partition may drop messages.
-      // TODO (3d, 3e): send fewer messages.
+      // TODO (3d, 3e): send fewer messages, and let each value travel fewer hops.
       case Broadcast(JsonNode value) -> throw todo("store a value");
 
       // TODO (3a): reply with new ReadOk(values), where values is a collection of JsonNode.

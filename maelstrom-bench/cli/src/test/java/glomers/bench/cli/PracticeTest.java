@@ -45,7 +45,7 @@ final class PracticeTest {
   }
 
   @Test
-  void the_broadcast_starter_passes_3b_with_send_and_3c_only_with_call() throws IOException {
+  void the_broadcast_starter_passes_3b_with_send_and_3c_and_3d_with_call() throws IOException {
     String sending =
         Files.readString(ROOT.resolve("broadcast/starter/MyBroadcast.java"))
             .replace(
@@ -72,6 +72,7 @@ final class PracticeTest {
     assertThat(check("3b", first).status()).isZero();
     assertThat(check("3c", first).out()).contains("INVALID  3c", "a partition dropped it");
     assertThat(check("3c", second).status()).isZero();
+    assertThat(check("3d --no-quick", second).status()).isZero();
   }
 
   @ParameterizedTest
