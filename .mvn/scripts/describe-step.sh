@@ -1,8 +1,8 @@
 #!/bin/sh
 # Usage: describe-step.sh MODULE STEP SIMPLER
 #
-# Reads the table of steps in a module's lesson, and prints which step runs, where its source is, and which simpler step
-# also passes. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
+# Reads the table of steps in a module's lesson, and prints which step runs and where its source is. For the last step, it adds which
+# simpler step also passes; a step in between may fail. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
 
 # A reader's own module may have no lesson.
 lesson=$1/README.md
@@ -14,7 +14,7 @@ awk -v module="$1" -v step="$2" -v simpler="$3" '
   split($0, fields, /[`()]/)
   name = fields[2]
   source[name] = module "/" fields[4]
-  position[name] = ++count
+  last = name
 }
 
 END {
@@ -22,7 +22,7 @@ END {
     print "the source is in " module "/src/main/java"
   } else if (!(step in source)) {
     print "step " step
-  } else if (simpler != "" && position[simpler] < position[step]) {
+  } else if (simpler != "" && simpler != step && step == last) {
     print "step " step ", in " source[step] "; the simpler STEP=" simpler " also passes"
   } else {
     print "step " step ", in " source[step]

@@ -22,6 +22,7 @@ public final class BroadcastProgram {
         Step.strict("list", Wiring.list(ListNode::new)),
         Step.strict("flood", Wiring.flood(FloodNode::new)),
         Step.strict("retry", Wiring.retry(RetryNode::new)),
+        Step.strict("batch", Wiring.batch(BatchNode::new)),
         Step.strict("gossip", Wiring.gossip(GossipNode::new)),
         Step.strict("star", Wiring.star(StarNode::new)),
         Step.strict("hub", Wiring.hub(HubNode::new)));

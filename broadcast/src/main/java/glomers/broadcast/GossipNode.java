@@ -23,10 +23,10 @@ import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Challenge 3c with few messages: <em>anti-entropy</em> (Demers et al., "Epidemic Algorithms for
- * Replicated Database Maintenance", PODC 1987). At a fixed interval, each node picks a random peer
- * that may be missing values. The two exchange version vectors, and each sends what the other is
- * missing.
+ * Challenge 3 beyond the course: a restarted node recovers by <em>anti-entropy</em> (Demers et al.,
+ * "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987). At a fixed interval, each
+ * node picks a random peer that may be missing values. The two exchange version vectors, and each
+ * sends what the other is missing.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of all nodes but one.

@@ -29,6 +29,10 @@ final class Guarantees {
     return Promises.DEFAULTS.alsoTolerating(REPETITION, REPETITION_ELSEWHERE);
   }
 
+  static Promises batch() {
+    return retry();
+  }
+
   static Promises gossip() {
     return Promises.DEFAULTS
         .alsoTolerating(ONE_WAY, CLOCK, REPETITION, REPETITION_ELSEWHERE, KILL)

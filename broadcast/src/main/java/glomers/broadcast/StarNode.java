@@ -23,10 +23,10 @@ import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Challenges 3a to 3e: a star topology with batching. The first node is the <em>hub</em>, and the
- * others are its <em>leaves</em>. A leaf sends each value to the hub at once, and the hub sends all
- * new values to every leaf once per round. These messages are not acknowledged; anti-entropy with a
- * random peer repairs any loss.
+ * Challenge 3 beyond the course: {@link GossipNode} with the star and the rounds of {@link
+ * BatchNode}. The first node is the <em>hub</em>, and the others are its <em>leaves</em>. A leaf
+ * sends each value to the hub at once, and the hub sends all new values to every leaf once per
+ * round. These messages are not acknowledged; anti-entropy with a random peer repairs any loss.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of all nodes but one.

@@ -46,6 +46,11 @@ final class Wiring {
         .promising(Guarantees.retry());
   }
 
+  static NodeProgram<Request, BatchNode.Batch> batch(Function<Context, BatchNode> newNode) {
+    return withMemoryLimit(BatchNode.Batch.class, newNode, node -> node.values)
+        .promising(Guarantees.batch());
+  }
+
   static NodeProgram<Request, Gossip> gossip(Function<Context, GossipNode> newNode) {
     return withMemoryLimit(Gossip.class, newNode, node -> node.values)
         .promising(Guarantees.gossip());

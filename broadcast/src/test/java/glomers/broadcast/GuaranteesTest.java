@@ -28,6 +28,7 @@ final class GuaranteesTest {
   private static final NodeProgram<?, ?> LIST = step("list");
   private static final NodeProgram<?, ?> FLOOD = step("flood");
   private static final NodeProgram<?, ?> RETRY = step("retry");
+  private static final NodeProgram<?, ?> BATCH = step("batch");
   private static final NodeProgram<?, ?> GOSSIP = step("gossip");
   private static final NodeProgram<?, ?> STAR = step("star");
 
@@ -58,6 +59,14 @@ final class GuaranteesTest {
     PARTITIONED.areValid(RETRY);
     STORM.areValid(RETRY);
     KILLED.show("incomplete-node", RETRY);
+  }
+
+  @Tag("seeded")
+  @Test
+  void batches_are_valid_unless_a_node_crashes() {
+    PARTITIONED.areValid(BATCH);
+    STORM.areValid(BATCH);
+    KILLED.show("incomplete-node", BATCH);
   }
 
   @Tag("seeded")

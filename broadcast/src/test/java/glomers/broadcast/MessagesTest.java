@@ -17,6 +17,8 @@ class MessagesTest {
         FloodNode.Forward.class,
         RetryNode.Forward.class,
         RetryNode.ForwardOk.class,
+        BatchNode.Batch.class,
+        BatchNode.BatchOk.class,
         Gossip.class,
         HubMessage.class,
         HubMessage.Values.class);

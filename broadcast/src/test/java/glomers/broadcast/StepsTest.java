@@ -32,6 +32,7 @@ final class StepsTest {
   private static final NodeProgram<?, ?> LIST = step("list");
   private static final NodeProgram<?, ?> FLOOD = step("flood");
   private static final NodeProgram<?, ?> RETRY = step("retry");
+  private static final NodeProgram<?, ?> BATCH = step("batch");
   private static final NodeProgram<?, ?> GOSSIP = step("gossip");
   private static final NodeProgram<?, ?> STAR = step("star");
   private static final NodeProgram<?, ?> HUB = step("hub");
@@ -94,6 +95,7 @@ final class StepsTest {
   void a_partition_loses_a_flooded_value_but_only_delays_the_later_steps() {
     assertThat(elsewhereAfterPartition(FLOOD)).isEmpty();
     assertThat(elsewhereAfterPartition(RETRY)).containsExactly(7);
+    assertThat(elsewhereAfterPartition(BATCH)).containsExactly(7);
     assertThat(elsewhereAfterPartition(GOSSIP)).containsExactly(7);
     assertThat(elsewhereAfterPartition(STAR)).containsExactly(7);
     assertThat(elsewhereAfterPartition(HUB)).containsExactly(7);
@@ -102,6 +104,7 @@ final class StepsTest {
   @Test
   void a_restarted_node_recovers_its_values_with_gossip_but_not_with_retries() {
     assertThat(afterRestart(RETRY)).isEmpty();
+    assertThat(afterRestart(BATCH)).isEmpty();
     assertThat(afterRestart(GOSSIP)).containsExactly(7);
     assertThat(afterRestart(STAR)).containsExactly(7);
     assertThat(afterRestart(HUB)).containsExactly(7);
@@ -117,6 +120,13 @@ final class StepsTest {
     assertThat(hub).isLessThan(0.75 * gossip);
   }
 
+  @Tag("integration")
+  @Test
+  void batches_in_a_star_need_far_fewer_messages_than_retries() {
+    double retry = messagesPerValue(RETRY, /* values= */ 25);
+    assertThat(messagesPerValue(BATCH, /* values= */ 200)).isLessThan(retry / 5);
+  }
+
   @Test
   void gossip_stops_once_all_nodes_have_converged() {
     ScriptedCluster cluster = ScriptedCluster.of(GOSSIP, /* nodes= */ 5, /* seed= */ 1);
@@ -128,7 +138,7 @@ final class StepsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "flood", "retry", "gossip", "star", "hub"})
+  @ValueSource(strings = {"list", "flood", "retry", "batch", "gossip", "star", "hub"})
   void a_single_node_stores_each_json_value_once(String step) {
     NodeDriver node = driverOf(step, "n0", /* nodes= */ 1);
     JsonNode value = JsonMapper.shared().readTree("{\"a\":[1,null,true]}");

@@ -21,7 +21,7 @@ final class LineCountsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "broadcast, star, StarNode",
+    "broadcast, batch, BatchNode",
     "broadcast, hub, HubNode",
     "g-counter, g-counter, GCounterNode",
     "g-counter, quiescent, QuiescentNode",

@@ -44,7 +44,7 @@ final class LimitsTest {
 
   @Tag("integration")
   @ParameterizedTest
-  @ValueSource(strings = {"list", "flood", "retry", "gossip", "star", "hub"})
+  @ValueSource(strings = {"list", "flood", "retry", "batch", "gossip", "star", "hub"})
   void nodes_that_all_fill_up_during_a_partition_recover(String step) {
     for (int nodes = 2; nodes <= 5; nodes++) {
       long seed = nodes;
@@ -171,7 +171,7 @@ final class LimitsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "flood", "retry", "gossip", "star", "hub"})
+  @ValueSource(strings = {"list", "flood", "retry", "batch", "gossip", "star", "hub"})
   void a_full_node_refuses_a_value_and_its_duplicate_but_acknowledges_a_stored_value_again(
       String step) {
     NodeDriver node = driverOf(step, "n0", /* nodes= */ 1, "--max-memory-mib", "1");

@@ -99,7 +99,8 @@ final class PlayTest {
   void a_misspelled_step_is_answered_with_the_programs_steps() throws IOException {
     Path bin = ProgramFolder.naming(BroadcastProgram.class, directory);
     assertThat(BenchCli.run("play -w broadcast --bin " + bin + " -- --step flod").err())
-        .contains("There is no step flod. Choose one of: list, flood, retry, gossip, star, hub.");
+        .contains(
+            "There is no step flod. Choose one of: list, flood, retry, batch, gossip, star, hub.");
   }
 
   @Test

@@ -380,6 +380,15 @@ final class ScenarioTargetsTest {
     assertThat(make("3b STEP=flood", "ARGS=-- --step star")).contains(": step star\n");
   }
 
+  @Test
+  void the_heading_names_a_simpler_step_only_beside_the_last_step() throws IOException {
+    install("broadcast", BroadcastProgram.class);
+    clone.write("broadcast/README.md", Files.readString(Path.of("../../broadcast/README.md")));
+
+    assertThat(make("3d")).contains("; the simpler STEP=batch also passes\n");
+    assertThat(make("3d STEP=gossip")).contains("GossipNode.java\n"); // gossip fails 3d
+  }
+
   @ParameterizedTest
   @CsvSource({"3b", "3d", "3d STEP=own", "list", "all", "simulate"})
   void a_program_that_does_not_use_the_launcher_of_core_is_not_started(String arguments)
@@ -595,7 +604,7 @@ final class ScenarioTargetsTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "3c STEP=flod | list, flood, retry, gossip, star, hub",
+        "3c STEP=flod | list, flood, retry, batch, gossip, star, hub",
         "3c STEP=raft | broadcast has no step 'raft'",
         "1 STEP=flood | echo has only one solution",
         "3c MAELSTROM=bin/ | Cannot find the program bin/",

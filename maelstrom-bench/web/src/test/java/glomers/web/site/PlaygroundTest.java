@@ -59,7 +59,7 @@ final class PlaygroundTest {
           entry("unique-ids/counting", "limit"),
           entry("broadcast/list", "bad"),
           entry("broadcast/flood", "bad"),
-          entry("broadcast/retry", "limit"),
+          entry("broadcast/batch", "limit"),
           entry("g-counter/sum", "bad"),
           entry("g-counter/g-counter", "limit"),
           entry("g-counter/turns", "limit"),

@@ -226,7 +226,7 @@ final class SiteTest {
   @CsvSource({
     "echo/index.html, good",
     "unique-ids/index.html, limit good",
-    "broadcast/index.html, bad good bad good limit good good good good",
+    "broadcast/index.html, bad good bad good good limit good good good good",
     "g-counter/index.html, good bad good limit good limit good",
     "kafka-log/index.html, bad limit limit good limit good good",
     "kafka-log/raft.html, good",
