@@ -19,15 +19,19 @@ acquire_build_lock() {
   exec 9<> "$own_pipe"
 
   mkdir -p target && printf '%s\n' "$own_pipe" >> $queue || exit
-  local is_announced=false
+  # Waiting for the newest build first gives each pipe one reader at a time. On macOS, a second reader can miss the end of a pipe.
+  local newest_first='' is_announced=false
   while IFS= read -r pipe && [ "$pipe" != "$own_pipe" ]; do
+    newest_first="$pipe $newest_first"
+  done < $queue
+  for pipe in $newest_first; do
     # A build that has ended has no pipe, and another user's pipe cannot be opened.
     if [ ! -p "$pipe" ] || [ ! -O "$pipe" ]; then continue; fi
     $is_announced || echo "Waiting for another make command that is running Maven in this checkout."
     is_announced=true
     await_end_of "$pipe" 2> /dev/null || [ ! -p "$pipe" ] || exit # the pipe may disappear before it is open
     rm -f "$pipe" # a killed build leaves its pipe behind
-  done < $queue
+  done
 }
 
 # Blocks until no process has the pipe open for writing.

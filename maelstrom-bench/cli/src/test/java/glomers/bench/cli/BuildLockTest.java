@@ -147,6 +147,27 @@ final class BuildLockTest {
     }
   }
 
+  /** On macOS, the second reader of a named pipe can miss its end, and sleep forever. */
+  @Test
+  void two_waiting_builds_read_different_pipes() throws IOException {
+    Files.delete(clone.root().resolve("bin/cat"));
+    clone.writeExecutable(
+        "bin/cat",
+        """
+        #!/bin/sh
+        [ $# != 0 ] || { ls -Li /dev/stdin >> pipes && echo Reading; }
+        exec '%s' "$@"
+        """
+            .formatted(assumeInstalled("cat")));
+    startPaused("3b");
+    startUntil("1", "Reading");
+    startUntil("2", "Reading");
+
+    assertThat(Files.readAllLines(clone.root().resolve("pipes")))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+  }
+
   @Test
   void a_maven_that_outlives_its_killed_parents_keeps_the_lock() throws IOException {
     Process first = startPaused("3b");
