@@ -24,9 +24,14 @@ CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(foreach dir,maelstrom-core maels
 BENCH_POMS := $(filter-out %/web/pom.xml,$(filter maelstrom-bench/%.xml,$(shell echo maelstrom-bench/pom.xml maelstrom-bench/*/pom.xml)))
 BENCH_SOURCES := $(BENCH_POMS) $(BENCH_POMS:pom.xml=src/main) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
 
+# The modules that a reader has added to pom.xml.
+POM_MODULES = $(shell tr '<' '\n' < pom.xml | sed -n 's,^module> *\([[:alnum:]_./-]*\) *$$,\1,p')
+OWN_MODULES = $(filter-out $(MODULES) maelstrom-core maelstrom-core/% maelstrom-bench,$(POM_MODULES))
+OWN_SOURCES = $(foreach dir,$(OWN_MODULES),$(dir)/pom.xml $(dir)/src/main)
+
 # `make --always-make` deletes the records.
 always-make = $(if $(findstring B,$(filter-out --%,$(MFLAGS))),rm -f $(1:%=target/built-%);)
-environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES MVN,$(name)=$(call quoted,$($(name))))
+environment = $(foreach name,MODULES BENCH CORE_SOURCES BENCH_SOURCES OWN_SOURCES MVN,$(name)=$(call quoted,$($(name))))
 build-programs = @$(always-make) $(environment) $(MAVEN_ENVIRONMENT) sh .mvn/scripts/build.sh $(1)
 
 need-build-of-%: need-jdk
@@ -98,5 +103,5 @@ site: need-jdk
 	@echo "See $(SITE)/index.html"
 
 clean:
-	rm -rf target $(MODULES:%=%/target) maelstrom-core/target maelstrom-bench/target maelstrom-core/*/target \
-		maelstrom-bench/*/target
+	rm -rf target $(MODULES:%=%/target) $(OWN_MODULES:%=%/target) maelstrom-core/target maelstrom-bench/target \
+		maelstrom-core/*/target maelstrom-bench/*/target

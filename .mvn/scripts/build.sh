@@ -1,6 +1,7 @@
 #!/bin/sh
 # Builds programs until all are up to date. A PROGRAM is a module's folder, `bench`, or `all` for the complete build, which alone
-# trains the bench's ahead-of-time cache. build.mk provides the constants MODULES, BENCH, CORE_SOURCES, BENCH_SOURCES and MVN.
+# trains the bench's ahead-of-time cache. build.mk provides the constants MODULES, BENCH, CORE_SOURCES, BENCH_SOURCES, OWN_SOURCES
+# and MVN.
 #
 # Usage, in the repository's root:  build.sh PROGRAM...
 # shellcheck shell=dash source=/dev/null
@@ -23,7 +24,8 @@ jar_of() {
 sources_of() {
   local program="$1"
   case $program in
-    all | bench) echo "$CORE_SOURCES $BENCH_SOURCES" ;;
+    all) echo "$CORE_SOURCES $BENCH_SOURCES $OWN_SOURCES" ;;
+    bench) echo "$CORE_SOURCES $BENCH_SOURCES" ;;
     *)
       if is_own_module "$program"; then
         echo "$CORE_SOURCES */pom.xml */src/main" # it may depend on any other module

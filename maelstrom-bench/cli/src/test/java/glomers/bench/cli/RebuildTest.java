@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -241,6 +242,21 @@ final class RebuildTest {
 
     assertThat(clone.files()).noneMatch(file -> file.matches("(?!my-rust/)(.*/)?target/.*"));
     assertThat(readers).exists();
+  }
+
+  @Test
+  void build_and_clean_cover_a_module_that_a_reader_has_added_to_the_pom() throws IOException {
+    Files.delete(clone.root().resolve("pom.xml")); // a link to the real POM
+    clone.write("pom.xml", "<module>echo</module><module>mine</module>\n");
+    Path library = clone.write("mine/target/mine-1.jar", "");
+    make("build");
+
+    clone.write("mine/src/main/java/Node.java", "new\n");
+    assertThat(make("build")).contains("Building all programs").doesNotContain("Error");
+    assertThat(make("build")).doesNotContain("Building");
+
+    make("clean");
+    assertThat(library).doesNotExist();
   }
 
   @ParameterizedTest
