@@ -37,6 +37,17 @@ final class AddressesTest {
   }
 
   @Test
+  void the_released_addresses_of_renamed_sections_lead_to_the_sections_that_replace_them() {
+    assumeSite();
+    String leadsTo = "<a id=\"%s\"></a></p>\n<h2 id=\"%s\">";
+    assertThat(SITE.resolve("broadcast/index.html"))
+        .content()
+        .contains(leadsTo.formatted("3c-again-gossip", "beyond-the-course-gossip"))
+        .contains(
+            leadsTo.formatted("3d-and-3e-few-messages-star", "3d-and-3e-few-messages-batch"));
+  }
+
+  @Test
   void the_installation_steps_link_to_the_repository_that_github_is_building() {
     assertThat(Site.installation(Site.repositoryUrl(Map.of("GITHUB_REPOSITORY", "owner/name"))))
         .contains("](https://github.com/owner/name)", "clone https://github.com/owner/name.git");
