@@ -2,7 +2,8 @@
 # Usage: describe-step.sh MODULE STEP SIMPLER
 #
 # Reads the table of steps in a module's lesson, and prints which step runs and where its source is. For the last step, it adds which
-# simpler step also passes; a step in between may fail. STEP is empty if the step is unknown, or if the module has none. SIMPLER may be empty too.
+# simpler step also passes; a step in between may fail. STEP is empty if the step is unknown, or if the module has none.
+# SIMPLER may be empty too.
 
 # A reader's own module may have no lesson.
 lesson=$1/README.md
