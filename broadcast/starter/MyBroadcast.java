@@ -2,19 +2,19 @@
 //
 //   make 3a FILE=practice/MyBroadcast.java
 //
-// A passing check compares your metrics with those of our last step, which goes beyond the course.
-// Your solution does not have to match them.
+// A passing check compares your metrics with those of our last step, hub, which goes beyond the
+// course and is tuned separately for 3d and 3e. Your solution does not have to match them.
 //
 // The context offers:
 //
-//   context.self(), context.peers()           this node's name, and the other nodes' names
-//   context.members()                         all nodes' names, in the same order on every node
+//   context.self(), context.peers()           this node's name, and a List of the others' names
+//   context.members()                         a List of all names, in the same order on every node
 //   context.incarnation()                     a string that is unique to this node and this start
 //   context.random()                          the node's RandomGenerator
 //   context.reply(request, reply)             replies to a client or to a peer
 //   context.send(peer, message)               sends a message once; the network may drop it
 //   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
-//   context.call(peer, message, GossipOk.class, UNTIL_ACKNOWLEDGED, result -> ...)
+//   context.call(peer, message, ForwardOk.class, UNTIL_ACKNOWLEDGED, result -> ...)
 //                                             resends a message until the peer replies;
 //                                             the result is Answered(reply) or Failed(error)
 //
@@ -22,6 +22,7 @@
 //
 // A handler's argument has the content in body(), and the sender's name in src().
 // A message's fields may be numbers, strings, JsonNodes, records, lists, and maps with string keys.
+// context.call resends the same object, so give it a copy of a collection that you change later.
 //
 // One thread runs the node, so a handler must not wait for a reply: continue in
 // a callback instead. Once the node runs, System.out goes to its log.
@@ -44,11 +45,11 @@ import tools.jackson.databind.JsonNode;
 sealed interface Protocol extends PeerMessage {}
 
 /** Passes a value to another node. */
-@JsonTypeName("gossip")
-record Gossip(JsonNode value) implements Protocol {}
+@JsonTypeName("forward")
+record Forward(JsonNode value) implements Protocol {}
 
-@JsonTypeName("gossip_ok")
-record GossipOk() implements Reply {}
+@JsonTypeName("forward_ok")
+record ForwardOk() implements Reply {}
 
 /**
  * Resends a message until its reply arrives. The first wait is 250 to 500 ms, which is longer than
@@ -61,7 +62,8 @@ class MyNode implements Node<Request, Protocol> {
 
   final Context context;
 
-  // TODO: add the node's state. One thread runs all handlers, so it needs no locks.
+  // TODO: add the node's state, such as a Set<JsonNode>. One thread runs all handlers, so the state
+  // needs no locks.
 
   MyNode(Context context) {
     this.context = context;
@@ -87,8 +89,8 @@ class MyNode implements Node<Request, Protocol> {
   @Override
   public void onPeerMessage(Message<Protocol> message) {
     switch (message.body()) {
-      // TODO (3b): store the value. If the sender uses context.call, reply with new GossipOk().
-      case Gossip(JsonNode value) -> throw todo("receive a value from a peer");
+      // TODO (3b): store the value. If the sender uses context.call, reply with new ForwardOk().
+      case Forward(JsonNode value) -> throw todo("receive a value from a peer");
     }
   }
 }

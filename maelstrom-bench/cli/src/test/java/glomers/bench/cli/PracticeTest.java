@@ -55,17 +55,17 @@ final class PracticeTest {
                 "throw todo(\"store a value\");",
                 """
                 { all.add(value);
-                  context.peers().forEach(peer -> context.send(peer, new Gossip(value)));
+                  context.peers().forEach(peer -> context.send(peer, new Forward(value)));
                   context.reply(request, new BroadcastOk()); }
                 """)
             .replace("throw todo(\"return all values\")", "context.reply(request, new ReadOk(all))")
             .replace(
                 "throw todo(\"receive a value from a peer\");",
-                "{ all.add(value); context.reply(message, new GossipOk()); }");
+                "{ all.add(value); context.reply(message, new ForwardOk()); }");
     String calling =
         sending.replace(
-            "send(peer, new Gossip(value))",
-            "call(peer, new Gossip(value), GossipOk.class, UNTIL_ACKNOWLEDGED, _ -> {})");
+            "send(peer, new Forward(value))",
+            "call(peer, new Forward(value), ForwardOk.class, UNTIL_ACKNOWLEDGED, _ -> {})");
     Path first = Files.writeString(folder.resolve("Sending.java"), sending);
     Path second = Files.writeString(folder.resolve("Calling.java"), calling);
 
@@ -78,8 +78,8 @@ final class PracticeTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "send(peer, new Gossip(value))",
-        "call(peer, new Gossip(value), GossipOk.class, UNTIL_ACKNOWLEDGED, _ -> {})"
+        "send(peer, new Forward(value))",
+        "call(peer, new Forward(value), ForwardOk.class, UNTIL_ACKNOWLEDGED, _ -> {})"
       })
   void a_todo_in_a_peer_handler_is_shown(String forwarding) throws IOException {
     String source =
