@@ -43,8 +43,7 @@ final class AddressesTest {
     assertThat(SITE.resolve("broadcast/index.html"))
         .content()
         .contains(leadsTo.formatted("3c-again-gossip", "beyond-the-course-gossip"))
-        .contains(
-            leadsTo.formatted("3d-and-3e-few-messages-star", "3d-and-3e-few-messages-batch"));
+        .contains(leadsTo.formatted("3d-and-3e-few-messages-star", "3d-and-3e-few-messages-batch"));
   }
 
   @Test
