@@ -150,6 +150,7 @@ final class BuildLockTest {
   /** On macOS, the second reader of a named pipe can miss its end, and sleep forever. */
   @Test
   void two_waiting_builds_read_different_pipes() throws IOException {
+    startPaused("3b"); // this build also runs cat, to announce itself
     Files.delete(clone.root().resolve("bin/cat"));
     clone.writeExecutable(
         "bin/cat",
@@ -159,7 +160,6 @@ final class BuildLockTest {
         exec '%s' "$@"
         """
             .formatted(assumeInstalled("cat")));
-    startPaused("3b");
     startUntil("1", "Reading");
     startUntil("2", "Reading");
 
