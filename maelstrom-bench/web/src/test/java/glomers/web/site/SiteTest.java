@@ -173,7 +173,7 @@ final class SiteTest {
 
   @ParameterizedTest
   @CsvSource({
-    "broadcast, 3e limits the messages",
+    "broadcast, That is too slow for 3d",
     "kafka-log, --max-stall 3",
     "txn-rw-register, makes the bench check"
   })
