@@ -250,6 +250,38 @@ final class LostWorkTest {
   }
 
   @Test
+  void an_import_after_a_clearing_is_stored_although_the_page_still_has_the_same_work()
+      throws Exception {
+    type("// echo");
+    site.run("workspace.keepVersion('1', '// draft', 'a reset'), openScreen(screenAt('2'))");
+    type("// IDs");
+    String export = site.run("workspace.export()");
+    site.run("localStorage.clear()");
+
+    site.run(CHOOSE_FILE, "import", "work.json", export, "1");
+    site.open("tutorial.html#1");
+    assertThat(site.run("workspace.export()")).isEqualTo(export).contains("// echo", "// IDs");
+  }
+
+  @Test
+  void an_edit_after_a_clearing_also_stores_the_work_of_a_closed_screen_and_of_another_tab()
+      throws Exception {
+    type("// echo");
+    String first = site.browser.openTab();
+    site.open("tutorial.html#5a");
+    type("// second tab");
+    site.run("workspace.markReached(['5a'])");
+    site.browser.switchTo(first);
+    site.await("#screen-choice [value='5a']", "✓");
+    site.run("openScreen(screenAt('2')), localStorage.clear()");
+
+    type("// IDs");
+    site.open("tutorial.html#1");
+    assertThat(site.run("workspace.export()")).contains("// echo", "// IDs", "// second tab");
+    assertThat(site.run("workspace.reached.join()")).isEqualTo("5a");
+  }
+
+  @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
     site.run(
