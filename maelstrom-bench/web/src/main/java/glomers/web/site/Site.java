@@ -87,7 +87,8 @@ public final class Site {
         "site.js",
         String.join("\n", PlayPage.clusterScripts())
             + PlayPage.asset("worker.js")
-            + own("navigation.js", "progress.js", "manual.js", "lesson.js"));
+            + own(
+                "navigation.js", "released-progress.js", "progress.js", "manual.js", "lesson.js"));
     write("search.js", resource(BUNDLES + "search.js"));
     write("icon.svg", own("icon.svg"));
     for (String font : List.of("inter", "jetbrains-mono", "source-serif-4")) {

@@ -3,16 +3,12 @@
 /* Shows which goals and challenges the reader has completed, and lets the home page continue where the reader stopped. */
 
 class CourseProgress {
-  /** The tutorial's workspace writes this key: the numbers of the passed challenges, separated by spaces. */
-  static #PASSED_KEY = "glomers passed";
-  /** The IDs of the screens whose goals are reached, in the same format. */
-  static #REACHED_KEY = "glomers reached";
   /** The address of the lesson section or screen that the reader saw last, relative to the home page. */
   static #BOOKMARK_KEY = "glomers-bookmark";
 
   /** Marks the links to passed challenges and lessons, and updates the home page. */
   static draw() {
-    const passed = CourseProgress.#read(CourseProgress.#PASSED_KEY).split(" ");
+    const { passed, reached } = CourseProgress.#load();
     for (const link of CourseProgress.#links("a[data-challenges]")) {
       const isPassed = CourseProgress.#challengesOf(link).every((number) => passed.includes(number));
       link.classList.toggle("passed", isPassed);
@@ -22,8 +18,8 @@ class CourseProgress {
       }
     }
     if (document.body.matches(".first")) {
-      CourseProgress.#drawTotal();
-      CourseProgress.#drawContinueLink();
+      CourseProgress.#drawTotal(reached);
+      CourseProgress.#drawContinueLink(passed.length + reached.length > 0);
     }
   }
 
@@ -41,31 +37,35 @@ class CourseProgress {
     }
   }
 
-  static #drawTotal() {
+  /** Returns the numbers of the passed challenges and the IDs of the reached goals, which the tutorial's `Workspace` stores. */
+  static #load() {
+    /** @type {(name: string) => string} */
+    const read = (name) => CourseProgress.#read(`glomers ${name}`);
+    const [passed, reached] = ["challenges", "reached"].map((name) => read(name).split(" ").filter(Boolean));
+    const released = ReleasedProgress.unconverted(read);
+    return { passed: [...passed, ...released.passed], reached: [...reached, ...released.reached] };
+  }
+
+  /** @param {string[]} reachedIds */
+  static #drawTotal(reachedIds) {
     const [count, total] = [".part.passed", ".part"].map((selector) => CourseProgress.#links(selector).length);
     const bar = /** @type {HTMLProgressElement} */ (document.querySelector("#total progress"));
     const screens = byId("total").dataset.screens?.split(" ") ?? [];
-    const reached = screens.filter(CourseProgress.#isReached).length;
+    const reached = screens.filter((id) => reachedIds.includes(id)).length;
     Object.assign(bar, { max: screens.length, value: reached });
     document.querySelector("#total span")?.replaceChildren(`${reached} of ${screens.length} goals reached, ${count} of ${total} challenges passed`);
   }
 
   /**
-   * Returns whether a screen's goal is reached, by the rule of the tutorial's `isReached`.
-   * @param {string} id
+   * Points the home page's main link to the lesson or the screen that the reader saw last.
+   * @param {boolean} hasProgress
    */
-  static #isReached(id) {
-    const [reached, passed] = [CourseProgress.#REACHED_KEY, CourseProgress.#PASSED_KEY].map((key) => CourseProgress.#read(key).split(" "));
-    return reached.includes(id) || (passed.includes(id) && CourseProgress.#read(`glomers ${id}`) !== "");
-  }
-
-  /** Points the home page's main link to the lesson or the screen that the reader saw last. */
-  static #drawContinueLink() {
+  static #drawContinueLink(hasProgress) {
     // Earlier releases stored the address of the editor, which the tutorial has replaced.
     const bookmark = CourseProgress.#read(CourseProgress.#BOOKMARK_KEY).replace(/^write\.html/, "tutorial.html");
     const lesson = CourseProgress.#links(".card h3 a").find((link) => link.getAttribute("href") === bookmark.split("#")[0]);
     const isBookmarked = lesson !== undefined || bookmark.startsWith("tutorial.html");
-    const hasStarted = isBookmarked || [CourseProgress.#PASSED_KEY, CourseProgress.#REACHED_KEY].some(CourseProgress.#read);
+    const hasStarted = isBookmarked || hasProgress;
     const [link] = CourseProgress.#links("#continue");
     link.setAttribute("href", isBookmarked ? bookmark : "tutorial.html");
     link.textContent = lesson ? `Continue with lesson ${lesson.dataset.title}` : `${hasStarted ? "Continue" : "Start"} the tutorial`;

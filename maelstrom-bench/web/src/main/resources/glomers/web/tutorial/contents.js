@@ -16,11 +16,10 @@ let current = SCREENS[0];
 const isPlayed = (screen) => screen.solutionMoves !== undefined;
 
 /**
- * Returns whether a screen's goal is reached. A screen whose ID is a challenge's number also counts if the reader has passed that
- * challenge with a program of that screen, which is all that earlier releases recorded.
+ * Returns whether a screen's goal is reached. A goal may ask for more than the challenge of the same number.
  * @param {TutorialScreen} screen
  */
-const isReached = ({ id }) => workspace.reached.includes(id) || (workspace.passed.includes(id) && workspace.program(id) !== "");
+const isReached = ({ id }) => workspace.reached.includes(id);
 
 /** @type {(screen: TutorialScreen, offset: number) => TutorialScreen | undefined} */
 const neighborOf = (screen, offset) => SCREENS[SCREENS.indexOf(screen) + offset];
@@ -54,13 +53,13 @@ function ourProgram(screen, code) {
 
 /**
  * Returns the reader's program of the previous screen with the additions of this screen. There is none unless the reader has
- * reached that screen's goal, and the program still has the lines that the additions refer to.
+ * reached that screen's goal or passed its challenge, and the program still has the lines that the additions refer to.
  * @param {TutorialScreen} screen
  * @returns {string | undefined}
  */
 function continuedProgram(screen) {
   const previous = neighborOf(screen, -1);
-  if (!screen.patches || !previous || !(isPlayed(previous) || isReached(previous))) {
+  if (!screen.patches || !previous || !(isPlayed(previous) || isReached(previous) || workspace.passed.includes(previous.id))) {
     return undefined;
   }
   let program = (!isPlayed(previous) && workspace.program(previous.id)) || continuedProgram(previous);

@@ -343,7 +343,8 @@ async function runFullTest() {
   attempt.succeed();
   workspace.markPassed(challenge ? [challenge] : []);
   const result = seeds > 1 ? `All ${seeds} runs of the full test are valid.` : "The full test is valid.";
-  showSuccess(screen, challenge ? `Challenge ${challenge} passed` : "Passed the full test", paragraph(result), ...describeCost(outcomes));
+  const offer = isReached(screen) ? "" : " To reach this screen's goal, select Check.";
+  showSuccess(screen, challenge ? `Challenge ${challenge} passed` : "Passed the full test", paragraph(result, offer), ...describeCost(outcomes));
 }
 
 /**

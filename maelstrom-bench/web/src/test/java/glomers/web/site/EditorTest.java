@@ -259,8 +259,9 @@ final class EditorTest {
     site.await("#feedback:has(progress)", "4 runs of 30 s on 3 nodes");
     site.click("→");
     site.await("#task h1", "Store values");
-    site.await("#screen-choice [value='2']", "✓");
-    assertThat(site.run("workspace.passed.join()")).isEqualTo("2");
+    site.awaitTrue("workspace.passed.includes('2')");
+    site.click("←");
+    site.await("#feedback", "Challenge 2 passed");
   }
 
   @Test

@@ -44,6 +44,10 @@ final class ReleasedWorkTest {
     site.run("localStorage.clear(), ''");
   }
 
+  private static String reachedGoals() {
+    return site.run("SCREENS.filter(isReached).map(({ id }) => id).join()");
+  }
+
   private static void assertAllWorkOpens() throws IOException, InterruptedException {
     JsonNode work = Json.parse(Programs.text(EXPORT));
     for (String challenge : Course.challenges()) {
@@ -55,8 +59,7 @@ final class ReleasedWorkTest {
     for (String part : new String[] {"format", "version", "passed", "programs", "versions"}) {
       assertThat(exported.path(part)).as(part).isEqualTo(work.path(part));
     }
-    assertThat(site.run("SCREENS.filter(isReached).map(({ id }) => id).join()"))
-        .isEqualTo("1,2,3a");
+    assertThat(reachedGoals()).isEqualTo("1,2,3a");
     tutorial.open("1");
     assertThat(tutorial.check()).startsWith("Goal reached");
   }
@@ -84,5 +87,43 @@ final class ReleasedWorkTest {
     tutorial.page().setInputFiles("#import", Path.of("src/test/resources/glomers/web", EXPORT));
     site.await("#notice", "Imported 14 programs");
     assertAllWorkOpens();
+  }
+
+  /** The starting code of 3e passes the challenge, but sends too many messages for the goal. */
+  @Test
+  void a_full_test_ticks_no_goal_here_on_the_home_page_or_in_an_export() throws Exception {
+    site.run("void Object.assign(localStorage, { 'glomers passed': '1', 'glomers 1': '// old' })");
+    tutorial.open("3e");
+    site.run("void (current.test.seeds = 1)");
+    assertThat(tutorial.resultOf("#full-test")).contains("Challenge 3e passed", "select Check");
+    assertThat(site.text("#goal h2")).isEqualTo("Goal");
+    String export = site.run("workspace.export()");
+
+    site.open("index.html");
+    assertThat(site.text("#total")).containsPattern("^1 of \\d+ goals reached, 2 of 14");
+    tutorial.open("3e");
+    assertThat(reachedGoals()).isEqualTo("1");
+
+    forgetEarlierVisits();
+    tutorial.open("3e");
+    site.run("workspace.import(%s)", export);
+    assertThat(reachedGoals()).isEqualTo("1");
+    assertThat(site.run("workspace.passed.join()")).isEqualTo("1,3e");
+  }
+
+  @Test
+  void released_progress_is_converted_once_and_keeps_its_listed_and_its_implied_goals()
+      throws Exception {
+    site.run(
+        "void Object.assign(localStorage, { 'glomers passed': '2 3e', 'glomers reached': 'init', 'glomers 3e': '// old' })");
+    tutorial.open("2");
+    assertThat(reachedGoals()).isEqualTo("init,3e");
+
+    tutorial.write("// a program that has passed nothing");
+    site.run("workspace.save('3e', '')");
+    site.open("index.html");
+    assertThat(site.text("#total")).containsPattern("^2 of \\d+ goals reached, 2 of 14");
+    tutorial.open("2");
+    assertThat(reachedGoals()).isEqualTo("init,3e");
   }
 }
