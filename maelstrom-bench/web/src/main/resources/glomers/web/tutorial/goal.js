@@ -313,7 +313,10 @@ async function checkGoal() {
   const outcomes = runs.length > 0 ? await attempt.simulate(runs, `Simulating ${Format.plural(runs.length, "run")}…`, screen.ignores) : [];
   const failure = outcomes.find(Check.fails);
   if (failure) {
-    await attempt.explain("Goal not reached", failure, failure.kinds?.some((kind) => expects.includes(kind)) ? reach : undefined);
+    const isExpected = failure.kinds?.some((kind) => expects.includes(kind));
+    // A caught error only explains a missed goal.
+    const advice = isExpected && failure.advice?.isCaught ? undefined : failure.advice;
+    await attempt.explain("Goal not reached", { ...failure, advice }, isExpected ? reach : undefined);
   } else if (failedCase) {
     attempt.explainCase(failedCase);
   } else if (expects.length > 0) {

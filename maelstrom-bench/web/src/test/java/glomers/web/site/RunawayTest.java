@@ -90,7 +90,9 @@ final class RunawayTest {
         "3c",
         "while (true) {\n    try {\n      return await rpc(",
         "for (let i = 0; ; i++) {\n    try {\n      if (i % 100000 === 0) return await rcp(");
-    assertThat(tutorial.check()).contains("ran for a second", "catch", "may be hiding an error");
+    assertThat(tutorial.check())
+        .contains("ran for a second")
+        .containsPattern("Line \\d+ threw ReferenceError: rcp is not defined");
   }
 
   @Test

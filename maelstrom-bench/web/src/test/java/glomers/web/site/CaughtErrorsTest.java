@@ -1,0 +1,84 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what Check says about an error that the program's own {@code catch} hides. */
+final class CaughtErrorsTest {
+
+  private static SiteBrowser site;
+  private static TutorialPage tutorial;
+
+  @BeforeAll
+  static void start(@TempDir Path profile) throws IOException, InterruptedException {
+    site = new SiteBrowser(profile);
+    site.useOneWorker();
+    tutorial = new TutorialPage(site);
+  }
+
+  @AfterAll
+  static void close() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  /** Checks a screen's solution, in which the first match of a pattern is replaced. */
+  private static String checkReplaced(String screen, String pattern, String replacement)
+      throws InterruptedException {
+    tutorial.open(screen);
+    String solution = site.run("current.solution");
+    assertThat(solution).containsPattern(pattern);
+    tutorial.write(solution.replaceFirst(pattern, replacement));
+    return tutorial.check();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          5b | (?s)if \\(await compareAndSet\\(name, log.*?} | try { if (await swap(name, log)) return log.length; } catch {} | swap(name | ReferenceError: swap is not defined
+          5c | (?s)const owner = .*?\\n} | try { reply(request, await rpc(owner, request.body)); } catch (e) { reply(request, { type: 'error', code: 0 }); }} | rpc(owner | ReferenceError: owner is not defined
+          1  | const \\{ echo }          | return (async () => ecko)().catch(() => {}); const { echo }             | ecko      | ReferenceError: ecko is not defined
+          1  | const \\{ echo }          | try { null.x; } catch {} try { ecko; } catch ({ code }) { return; } const { echo } | ecko | ReferenceError: ecko is not defined
+          1  | const \\{ echo }          | try { request.bdy.echo; } catch { return; } const { echo }              | bdy       | TypeError: Cannot read properties of undefined
+          """)
+  void a_failed_check_names_the_hidden_error_and_its_line(
+      String screen, String pattern, String replacement, String culprit, String error)
+      throws InterruptedException {
+    String result = checkReplaced(screen, pattern, replacement);
+
+    String line =
+        site.run(
+            "editor.getValue().split('\\n').findIndex((line) => line.includes(%s)) + 1", culprit);
+    assertThat(result).contains("Line " + line + ": This line threw " + error);
+  }
+
+  @Test
+  void a_program_that_catches_an_error_on_purpose_and_passes_gets_no_advice()
+      throws InterruptedException {
+    assertThat(checkReplaced("1", "const \\{ echo }", "try { null.x; } catch {} const { echo }"))
+        .startsWith("Goal reached")
+        .doesNotContain("TypeError");
+    assertThat(site.text("#problem")).isEmpty();
+  }
+
+  @Test
+  void an_error_that_is_thrown_again_is_reported_as_a_crash() throws InterruptedException {
+    assertThat(
+            checkReplaced(
+                "1", "const \\{ echo }", "try { ecko; } catch (e) { throw e; } const { echo }"))
+        .contains("crashed with ReferenceError")
+        .doesNotContain("hid the error");
+  }
+}
