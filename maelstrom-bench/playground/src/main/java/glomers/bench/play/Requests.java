@@ -6,6 +6,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.text.PlainText;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,7 @@ record Requests(Plan plan) {
   /** Returns the requests that the player may send next. */
   List<Invocation> next() {
     String workload = plan.options().workload();
-    int number = plan.operations().size() + 1; // a value that no request has used yet
+    int number = unusedNumber();
     return switch (workload) {
       case "echo" -> List.of(ask("echo", "\"hello " + number + "\""));
       case "unique-ids" -> List.of(ask("generate", "null"));
@@ -54,6 +55,24 @@ record Requests(Plan plan) {
       }
       default -> List.of(ask("add", "" + number), ask("read", "null"));
     };
+  }
+
+  /** Returns a value that no request has used yet. A prepared run or a link may use any values. */
+  private int unusedNumber() {
+    Set<String> used =
+        plan.operations().stream()
+            .flatMap(one -> leaves(one.invocation().input()))
+            .map(JsonNode::toString)
+            .collect(Collectors.toSet());
+    int number = plan.operations().size() + 1;
+    while (used.contains(Integer.toString(number))) {
+      number++;
+    }
+    return number;
+  }
+
+  private static Stream<JsonNode> leaves(JsonNode json) {
+    return json.isContainer() ? json.valueStream().flatMap(Requests::leaves) : Stream.of(json);
   }
 
   /** Returns a transaction that reads the player's two registers, and others that the plan uses. */

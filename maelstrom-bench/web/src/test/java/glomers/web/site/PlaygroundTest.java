@@ -227,6 +227,26 @@ final class PlaygroundTest {
     assertThat(site.text(".verdict")).contains("the outcome is unknown");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "kafka/leader/ask~n0~send~{\"key\":\"k\",\"msg\":3}; input.msg; 3,2,4,5",
+        "broadcast/retry/ask~n0~broadcast~2; input; 2,3,4,5",
+        "txn-rw-register/deltas/ask~n0~txn~[[\"w\",1,1],[\"w\",1,2]]; input.at(-1)[2]; 2,3,4,5"
+      })
+  void each_request_from_a_menu_has_a_new_value(String link, String value, String values)
+      throws InterruptedException {
+    play(link);
+    for (int request = 0; request < 3; request++) {
+      site.browser.page().click("[data-node=n0]");
+      site.browser.page().locator(".menu .ask").first().click();
+      awaitMoves();
+    }
+    assertThat(site.run("run.view.choices.map(({ ask }) => ask." + value + ").join()"))
+        .isEqualTo(values);
+  }
+
   @Test
   void the_status_lists_the_coming_messages_in_the_order_of_the_log() {
     play(
