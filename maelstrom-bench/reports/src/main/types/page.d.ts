@@ -90,7 +90,7 @@ interface View {
   finalReads: Record<string, unknown>;
   ends: Record<string, string>;
   sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
-  verdict: { kind: string; reason: string; cause: string; kinds: string[] };
+  verdict: { kind: string; reason: string; cause: string; kinds: string[]; isForecast: boolean };
   replay?: { recording: string; captions: string[]; diagram: TraceDiagram; moves: Choice[] };
   isUnavailable?: boolean;
   kept: Record<string, string | undefined>;

@@ -1,8 +1,10 @@
 package glomers.bench.play;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import glomers.bench.checker.Anomaly;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.MessageText;
+import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
@@ -95,6 +97,25 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, L
 
   boolean isBroken() {
     return run.verdict().validity().isFailure() || run.record().isRunaway();
+  }
+
+  /**
+   * Returns whether the evidence for a broken run's failure is complete only after the current
+   * time. An anomaly without operations is a conflict between the nodes' reports, or else is found
+   * at the end of the run, as an abort is.
+   */
+  boolean failsLater() {
+    RunRecord record = run.record();
+    Optional<Anomaly> anomaly = run.verdict().decisiveAnomaly();
+    List<Operation> evidence = anomaly.map(Anomaly::operations).orElse(List.of());
+    if (!evidence.isEmpty()) {
+      return evidence.stream().anyMatch(one -> one.isFinal() || one.completedNanos() > nanos());
+    }
+    boolean hasConflicted =
+        anomaly.isPresent()
+            && record.logs().conflicts().stream()
+                .anyMatch(conflict -> conflict.second().timeNanos() <= nanos());
+    return !hasConflicted && record.timing().endNanos() > nanos();
   }
 
   /** Returns the messages in flight. */

@@ -256,7 +256,7 @@ public final class PlayApp {
         "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
     view.put("ends", ends(run.record()));
     view.put("sight", ObservedState.of(game, now));
-    view.put("verdict", verdict(kind(game, choices, now), run, now.nanos()));
+    view.put("verdict", verdict(kind(game, choices, now), run, now.nanos(), now.failsLater()));
     view.put("kept", kept(request, now.plan().markedFor(game.program), run));
     return view;
   }
@@ -279,7 +279,7 @@ public final class PlayApp {
             .toList());
     view.put("ends", isOver ? ends(now.run().record()) : Map.of());
     view.put("sight", replay.observedAfter(count));
-    view.put("verdict", verdict(kind, now.run(), now.nanos()));
+    view.put("verdict", verdict(kind, now.run(), now.nanos(), false));
     view.put("kept", kept(request, replay.plan(), now.run()));
     return view;
   }
@@ -384,6 +384,7 @@ public final class PlayApp {
    * @param story the trace of the failure; empty if there is none
    * @param kinds the {@link FailureKinds} of the failure
    * @param isPassed whether the run is valid under Maelstrom's weaker rules
+   * @param isForecast whether the failure has not happened yet
    */
   record Verdict(
       String kind,
@@ -391,7 +392,8 @@ public final class PlayApp {
       String cause,
       List<ObjectNode> story,
       List<String> kinds,
-      boolean isPassed) {}
+      boolean isPassed,
+      boolean isForecast) {}
 
   private static String kind(Game game, List<Choice> choices, GameState now) {
     if (!now.isBroken()) {
@@ -406,11 +408,11 @@ public final class PlayApp {
         : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
   }
 
-  private static Verdict verdict(String kind, CheckedRun run, long nowNanos) {
+  private static Verdict verdict(String kind, CheckedRun run, long nowNanos, boolean isForecast) {
     RunVerdict verdict = run.verdict();
     boolean hasFailed = verdict.validity().isFailure() || run.record().isRunaway();
     if (!hasFailed || kind.equals("replaying")) {
-      return new Verdict(kind, "", "", List.of(), List.of(), true);
+      return new Verdict(kind, "", "", List.of(), List.of(), true, false);
     }
     Trace trace = run.trace();
     String cause =
@@ -420,7 +422,7 @@ public final class PlayApp {
             .orElse("");
     if (verdict.decisiveAnomaly().isEmpty()) {
       return new Verdict(
-          "crashed", trace.title(), cause, List.of(), FailureKinds.of(verdict), false);
+          "crashed", trace.title(), cause, List.of(), FailureKinds.of(verdict), false, isForecast);
     }
     return new Verdict(
         kind,
@@ -434,6 +436,7 @@ public final class PlayApp {
             .map(RunReport::toJson)
             .toList(),
         FailureKinds.of(verdict),
-        verdict.validity(RuleSet.MAELSTROM) == Validity.VALID);
+        verdict.validity(RuleSet.MAELSTROM) == Validity.VALID,
+        isForecast);
   }
 }

@@ -313,10 +313,10 @@ class Cluster {
   drawVerdict() {
     const { run } = this;
     const { view } = run;
-    const { kind, reason, cause } = view.verdict;
+    const { kind, reason, cause, isForecast } = view.verdict;
     const isBroken = BROKEN.includes(kind);
     if (isBroken) {
-      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Cluster.plain(view.replay ? reason : run.kind.reason(reason)), cause, ...this.reservations());
+      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Outlook.worded(Cluster.plain(view.replay ? reason : run.kind.reason(reason)), isForecast), cause, ...this.reservations());
     } else if (view.replay) {
       const { captions } = view.replay;
       const count = view.choices.length;

@@ -10,6 +10,12 @@ class Outlook {
   /** Next advances time this often for an election. A quorum may never elect a leader, because a node that lost its state may not vote. */
   static #MAX_ELECTION_WAITS = 6;
 
+  /**
+   * Marks a sentence as a forecast if it describes something that only the rest of the simulation contains.
+   * @type {(sentence: string, isAhead: boolean) => string}
+   */
+  static worded = (sentence, isAhead) => (isAhead ? `Forecast for this run: ${sentence}` : sentence);
+
   /** @param {Run} run */
   constructor({ view, kind }) {
     this.view = view;
@@ -97,6 +103,6 @@ class Outlook {
     const { view, kind, open } = this;
     const request = open.at(-1) ?? view.asked.findLast((other) => other.outcome !== "ok" && (!isComplete(view, other) || other === view.asked.at(-1)));
     const ending = open.length > 0 ? "is still open" : request?.outcome === "fail" ? "fails" : "gets no definite reply, so the outcome is unknown";
-    return request && `The request “${kind.asked(request)}” to ${request.node} ${ending}.`;
+    return request && Outlook.worded(`The request “${kind.asked(request)}” to ${request.node} ${ending}.`, open.length === 0 && !isComplete(view, request));
   }
 }

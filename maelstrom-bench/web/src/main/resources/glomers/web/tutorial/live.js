@@ -127,11 +127,11 @@ async function answer(request) {
     suspend(current);
   }
   if (!problem && view.verdict.kind === "valid" && view.kept.retry) {
-    Object.assign(view.verdict, { kind: "calm", reason: view.kept.retry });
+    Object.assign(view.verdict, { kind: "calm", reason: view.kept.retry, isForecast: true });
   }
   const isBroken = !problem && BROKEN.includes(view.verdict.kind);
   if (isBroken && advice?.isMissingHandler && advice.isFatal) {
-    view.verdict.reason = advice.text;
+    Object.assign(view.verdict, { reason: advice.text, isForecast: false });
   }
   if (playedText === editor.getValue() && !advice?.isMissingHandler) {
     const end = problem ?? Object.values(view.ends)[0];

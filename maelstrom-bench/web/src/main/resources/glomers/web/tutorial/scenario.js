@@ -142,9 +142,9 @@ class Scenario {
 
   /** Misses the goal if the run violates the workload's guarantees. */
   requireValid() {
-    const { kind, reason, cause, kinds } = this.view.verdict;
+    const { kind, reason, cause, kinds, isForecast } = this.view.verdict;
     if (BROKEN.includes(kind)) {
-      throw new MissedGoal(`${Cluster.plain(reason)} ${cause}`.trim(), kinds);
+      throw new MissedGoal(`${Outlook.worded(Cluster.plain(reason), isForecast)} ${cause}`.trim(), kinds);
     }
   }
 }

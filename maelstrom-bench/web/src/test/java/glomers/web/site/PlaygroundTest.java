@@ -224,7 +224,7 @@ final class PlaygroundTest {
     site.browser.repeatUntil(
         () -> !site.text(".node .client").endsWith("…"), () -> site.run("run.choose('WAIT')"));
     assertThat(site.text(".node .client")).isEqualTo("send 6 unknown");
-    assertThat(site.text(".verdict")).contains("the outcome is unknown");
+    assertThat(site.text(".verdict")).contains("the outcome is unknown").doesNotContain("Forecast");
   }
 
   @ParameterizedTest
@@ -245,6 +245,24 @@ final class PlaygroundTest {
     }
     assertThat(site.run("run.view.choices.map(({ ask }) => ask." + value + ").join()"))
         .isEqualTo(values);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "unique-ids/counting/ask~n1~generate~null/kill~n1; again; true",
+        "unique-ids/counting/ask~n1~generate~null/kill~n1/kill~n1; again; true",
+        "unique-ids/counting/ask~n1~generate~null/kill~n1/kill~n1/ask~n1~generate~null; again; false",
+        "broadcast/flood/ask~n0~broadcast~1/lose~n0:n2.0; 1 is lost; true",
+        "broadcast/retry/kill~n1/ask~n1~broadcast~1; no definite reply; true",
+        "g-counter/seq-kv/ask~n0~add~1; is still open; false"
+      })
+  void the_status_is_a_forecast_until_its_event_has_happened(
+      String link, String event, boolean isForecast) {
+    play(link);
+    assertThat(site.text(".verdict p")).contains(event);
+    assertThat(site.text(".verdict p").contains("Forecast for this run")).isEqualTo(isForecast);
   }
 
   @Test
