@@ -349,7 +349,7 @@ class Cluster {
     const length = run.view.flyingCount;
     return [
       button(length > 1 ? `Deliver all ${Format.count(length)}` : "Deliver", () => run.choose("ALL"), { class: "all", "data-key": "all", disabled: length === 0 }),
-      button("Advance time", () => run.choose("WAIT"), { class: "wait", title: "Runs the clock until a node sends a message. Messages in flight stay in flight." }),
+      button("Advance time", () => run.choose("WAIT"), { class: "wait", title: "Runs the clock until a connected node sends a message. Messages in flight stay in flight, but a partitioned node can complete new calls to a service." }),
     ];
   }
 

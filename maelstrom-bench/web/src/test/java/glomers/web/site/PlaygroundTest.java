@@ -265,6 +265,17 @@ final class PlaygroundTest {
     assertThat(site.text(".verdict p").contains("Forecast for this run")).isEqualTo(isForecast);
   }
 
+  /** Shared links depend on this behavior. */
+  @Test
+  void advancing_time_holds_the_messages_in_flight_but_not_new_service_calls_in_a_partition() {
+    play("g-counter/seq-kv/ask~n0~add~1/cut~n0/wait");
+    String flying = "run.view.sent.map((sent) => Run.isFlying(sent, run.view)).join()";
+    assertThat(site.run(flying)).matches("true(,false)+");
+
+    play("g-counter/seq-kv/ask~n0~add~1/wait");
+    assertThat(site.run(flying)).isEqualTo("true,true");
+  }
+
   @Test
   void the_status_lists_the_coming_messages_in_the_order_of_the_log() {
     play(
