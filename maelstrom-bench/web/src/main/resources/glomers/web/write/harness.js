@@ -125,7 +125,7 @@ class Harness {
   deliver({ src, dest, body }) {
     const reply = this.#stores.get(dest)?.handle({ src, dest, body });
     if (reply) {
-      this.#transmit({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } });
+      this.#transmit({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id ?? null } });
     }
     const node = this.#nodes.get(dest);
     if (node) {

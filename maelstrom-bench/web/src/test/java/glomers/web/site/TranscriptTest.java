@@ -61,4 +61,21 @@ final class TranscriptTest {
     tutorial.awaitCluster();
     assertThat(transcript()).contains("my line").doesNotContain("test case");
   }
+
+  @Test
+  void a_service_in_a_test_case_replies_with_a_null_id_to_a_request_without_one() throws Exception {
+    String cases =
+        """
+        harness.start(1);
+        harness.deliver({ src: 'n0', dest: 'seq-kv', body: { type: 'read', key: 'k' } });
+        harness.run(1);
+        harness.require(false, 'The case shows its messages.', 'scenario');
+        """;
+    tutorial.open("2");
+    tutorial.write(site.run("current.solution"));
+    site.run("void (current.cases = %s)", cases);
+
+    assertThat(tutorial.check()).contains("The case shows its messages.");
+    assertThat(transcript()).containsSubsequence("test case", "\"in_reply_to\":null");
+  }
 }
