@@ -579,6 +579,23 @@ final class LockstepProgramTest {
     assertThat(Files.getLastModifiedTime(files.getFirst())).isEqualTo(written);
   }
 
+  /** Older releases of Node.js lack {@code mkstemp}, and create a folder instead. */
+  @Test
+  void a_temporary_file_is_created_in_the_nodes_own_folder() throws IOException {
+    Path data = Files.createDirectory(folder.toRealPath().resolve("data"));
+    String node =
+        """
+        const fs = require('fs');
+        process.stdin.once('data', () => {
+          (fs.mkstempSync ?? fs.mkdtempSync)('%1$s/state-');
+          process.exit(40 + fs.readdirSync('%1$s').length);
+        });
+        """;
+
+    assertThat(outputOf("node.js", node.formatted(data))).contains("exited with status 41");
+    assertThat(data).isEmptyDirectory();
+  }
+
   @Test
   void a_file_that_several_nodes_write_causes_a_warning() throws IOException {
     preludes = Files.createSymbolicLink(folder.resolve("link"), preludes); // as on macOS

@@ -80,7 +80,7 @@ instead(calls, 'readdir', (real, file, encoding, hasTypes, ...more) => {
   const names = encoding === 'buffer' ? all.map(name => Buffer.from(name)) : all;
   return answer(more, () => (hasTypes ? [names, names.map(() => fs.constants.UV_DIRENT_UNKNOWN)] : names));
 });
-instead(calls, 'mkdir mkdtemp unlink chmod chown lchown utimes lutimes', (real, ...words) => change(real, words, changed));
+instead(calls, 'mkdir mkdtemp mkstemp unlink chmod chown lchown utimes lutimes', (real, ...words) => change(real, words, changed));
 instead(calls, 'rmdir rmSync', (real, ...words) => change(real, words, whole));
 instead(calls, 'rename link', (real, ...words) => change(real, words, whole, changed));
 instead(calls, 'symlink', (real, ...words) => change(real, words, to => (path.isAbsolute(String(to)) ? changed(to) : to), changed));

@@ -8,8 +8,8 @@ const NEWEST_MAJOR = 26;
 const KNOWN_FILE_OPERATIONS = `
   access chmod chown close copyFile cpSyncCheckPaths cpSyncCopyDir cpSyncOverrideFile existsSync fchmod fchown fdatasync fstat
   fsync ftruncate futimes getFormatOfExtensionlessFile internalModuleReadJSON internalModuleStat lchown legacyMainResolve link
-  lstat lutimes mkdir mkdtemp open openFileHandle read readBuffers readdir readdirRecursive readFileUtf8 readlink realpath rename
-  rmdir rmSync stat statfs symlink unlink utimes writeBuffer writeBuffers writeFileUtf8 writeString
+  lstat lutimes mkdir mkdtemp mkstemp open openFileHandle read readBuffers readdir readdirRecursive readFileUtf8 readlink realpath
+  rename rmdir rmSync stat statfs symlink unlink utimes writeBuffer writeBuffers writeFileUtf8 writeString
   CpDirJob FileHandle FSReqCallback ReadFileJob StatWatcher WriteFileJob`.split(/\s+/);
 
 /** @param {Record<string, unknown>} binding the native part of the module fs */
