@@ -87,6 +87,15 @@ final class NodeParityTest {
     assertThat(Programs.read("snippets.txt").get("a19-browser-globals.js")).contains(names);
   }
 
+  /** Node.js rejects this syntax, but saved programs use it. */
+  @Test
+  void the_emulation_accepts_a_type_assertion_in_angle_brackets() {
+    String request = Json.line(Map.of("input", INPUT, "closesInput", false));
+    String text = "console.error((<unknown>'text' as string).length);";
+    JsonNode emulation = Json.parse(site.run("emulate('node.ts', %s, %s)", text, request));
+    assertThat(emulation.path("stderr").asString()).isEqualTo("4\n");
+  }
+
   private static void check(String title, String text, JsonNode typescript)
       throws IOException, InterruptedException {
     String name = title.replace(REFUSED, "");
