@@ -282,6 +282,26 @@ final class LostWorkTest {
   }
 
   @Test
+  void a_tab_that_is_opened_after_a_clearing_destroys_no_work_of_the_first_tab() throws Exception {
+    type("// mine");
+    site.run("workspace.markReached(['1', '2']), workspace.markPassed(['1'])");
+    site.open("tutorial.html#1");
+    site.run("localStorage.clear()");
+
+    String first = site.browser.openTab();
+    site.open("tutorial.html#1");
+    site.run(
+        "workspace.save('1', '// other'), workspace.markReached(['5a']), workspace.markPassed(['5a'])");
+    site.browser.switchTo(first);
+    site.awaitTrue("localStorage.getItem('glomers challenges') === '5a 1'");
+
+    site.open("tutorial.html#1");
+    assertThat(site.run("workspace.reached.toSorted().join()")).isEqualTo("1,2,5a");
+    assertThat(site.run("workspace.passed.toSorted().join()")).isEqualTo("1,5a");
+    assertThat(restoreLatestVersion()).isEqualTo("// mine");
+  }
+
+  @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
     site.run(
