@@ -154,8 +154,8 @@ class Attempt {
       moves = choices;
       const view = await askCluster(worker, screen, { ...clusterSettings(screen), choices });
       if (view.problem || view.verdict.kind === "crashed" || Object.keys(view.ends).length > 0) {
-        const { reason = "", cause = "", kinds = [] } = view.verdict ?? {};
-        throw new MissedGoal(kinds.includes("storm") ? cause : reason, [...kinds, "aborted"]);
+        const { reason = "", cause = "", kinds = [], isForecast = false } = view.verdict ?? {};
+        throw new MissedGoal(Outlook.worded(kinds.includes("storm") ? cause : reason, isForecast), [...kinds, "aborted"]);
       }
       return view;
     };

@@ -302,5 +302,8 @@ async function showSolutionMoves() {
   }
 }
 
-cluster.reservations = () => (run.view.replay || run.view.verdict.kind === "crashed" || run.view.verdict.cause ? [] : ["The run ends this way even if nothing else goes wrong."]);
+cluster.reservations = () => {
+  const { kind, cause, isForecast } = run.view.verdict;
+  return run.view.replay || kind === "crashed" || cause || isForecast ? [] : ["The run ends this way even if nothing else goes wrong."];
+};
 cluster.more = () => [...cluster.networkButtons(), button("Start over", () => playProgram(true), { class: "restart" })];

@@ -1,0 +1,66 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that the tutorial words a failure as a forecast until it has happened. */
+final class ForecastTest {
+
+  private static SiteBrowser site;
+  private static TutorialPage tutorial;
+
+  @BeforeAll
+  static void start(@TempDir Path profile) throws IOException, InterruptedException {
+    site = new SiteBrowser(profile);
+    site.useOneWorker();
+    tutorial = new TutorialPage(site);
+  }
+
+  @AfterAll
+  static void close() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          setTimeout(() => process.exit(1), 900); | true
+          process.exit(1);                        | false
+          """)
+  void a_crash_is_a_forecast_until_it_has_happened(String crash, boolean isForecast)
+      throws InterruptedException {
+    tutorial.playReplaced("3c", "values.add(value);", crash + " values.add(value);");
+    List<String> texts =
+        List.of(
+            site.text("#own .verdict"), site.run("byId('so-far').textContent"), tutorial.check());
+
+    assertThat(texts)
+        .allSatisfy(text -> {
+          assertThat(text).contains("exited with status 1");
+          assertThat(text.contains("Forecast for this run")).as(text).isEqualTo(isForecast);
+        });
+  }
+
+  @Test
+  void the_status_states_a_forecast_once() throws InterruptedException {
+    tutorial.playReplaced("3b", "values.add(request.body.value);", "values.add(99);");
+
+    assertThat(site.run("run.view.verdict.cause")).isEmpty();
+    assertThat(site.text("#own .verdict"))
+        .contains("Forecast for this run")
+        .doesNotContain("The run ends this way");
+  }
+}
