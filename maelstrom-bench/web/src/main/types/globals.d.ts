@@ -193,5 +193,7 @@ interface Reply {
   /** What the nodes received, sent and logged in a test case that failed. */
   transcript?: string;
   line?: number;
-  advice?: { text: string; lines: number[]; word?: string; kind?: string; isFatal?: boolean; isCaught?: boolean; isMissingHandler?: boolean };
+  advice?: { text: string; lines: number[]; word?: string; kind?: string; isFatal?: boolean; isMissingHandler?: boolean };
+  /** A `ReferenceError` (`isUndeclared`) or a `TypeError` that the program handled. It may be harmless. */
+  caught?: NonNullable<Reply["advice"]> & { isUndeclared: boolean };
 }

@@ -99,21 +99,21 @@ class Attempt {
    * Returns a paragraph about a bug in the program, and marks its line in the editor.
    * @param {string} text
    * @param {number} [line]
+   * @param {boolean} [isMarked] false leaves the editor unchanged
    */
-  #atLine(text, line) {
-    if (line && this.screen === current) {
+  #atLine(text, line, isMarked = true) {
+    if (line && isMarked && this.screen === current) {
       complain(text, line);
     }
     return paragraph(Format.value(line ? `Line ${line}: ${text}` : text));
   }
 
   /**
-   * Returns a paragraph with a reply's advice, if it has any.
-   * @param {Pick<Reply, "advice" | "loop">} reply
+   * Returns paragraphs with a reply's advice, and marks the line of the first.
+   * @param {Pick<Reply, "advice" | "loop" | "caught">} reply
    */
   #advise(reply) {
-    const advice = adviceOf(reply, this.text);
-    return advice ? this.#atLine(advice.text, lineOfAdvice(advice, this.text)) : null;
+    return adviceOf(reply, this.text).map((advice, index) => this.#atLine(advice.text, lineOfAdvice(advice, this.text), index === 0));
   }
 
   /**
@@ -130,7 +130,7 @@ class Attempt {
       this.fail("Not checked", this.#atLine(problem, line));
     } else if (advice?.isFatal) {
       const hint = describeFailure(this.screen, "", advice.kind ? [advice.kind] : []);
-      this.fail(title, this.#advise({ advice }), ...hint, reason ? Attempt.#report(reason) : null);
+      this.fail(title, ...this.#advise({ advice }), ...hint, reason ? Attempt.#report(reason) : null);
     }
     return Boolean(problem || advice?.isFatal);
   }
@@ -169,7 +169,7 @@ class Attempt {
     // The runs that follow a successful script need the worker.
     const isShown = (missed || screen.runs.length === 0) && this.#show(worker, moves);
     if (missed) {
-      this.fail("Goal not reached", this.#advise(last), ...describeFailure(screen, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
+      this.fail("Goal not reached", ...this.#advise(last), ...describeFailure(screen, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
     }
     return !missed;
   }
@@ -192,7 +192,7 @@ class Attempt {
       showFailedCase(this.text, failure.transcript);
     }
     if (!this.#failEarly("Goal not reached", failure)) {
-      this.fail("Goal not reached", this.#advise(failure), ...describeFailure(this.screen, failure.cause ?? "", failure.kinds ?? []));
+      this.fail("Goal not reached", ...this.#advise(failure), ...describeFailure(this.screen, failure.cause ?? "", failure.kinds ?? []));
     }
   }
 
@@ -217,18 +217,18 @@ class Attempt {
    */
   async explain(title, outcome, finish = (...children) => this.fail(title, ...children)) {
     const { screen } = this;
-    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], bench: worker } = outcome;
+    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], caught, bench: worker } = outcome;
     if (this.#failEarly(title, outcome)) {
       return;
     }
     if (verdict === "VALID") {
-      this.fail("Passes the checkers, but exceeds the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds));
+      this.fail("Passes the checkers, but exceeds the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds), caught ? this.#atLine(caught.text, caught.lines[0], false) : null);
       return;
     }
     const bug = this.#advise(outcome);
     const leniency = isValidByOtherRules ? remark("Maelstrom, the original test tool, does not check this property, so it would accept the run.") : null;
     // Only shrinking finds the cause, so a hint for the symptom could mislead.
-    const finishUnshrunk = () => finish(bug, ...describeFailure(screen, cause, []), leniency, reason.endsWith(cause) ? null : Attempt.#report(reason));
+    const finishUnshrunk = () => finish(...bug, ...describeFailure(screen, cause, []), leniency, reason.endsWith(cause) ? null : Attempt.#report(reason));
 
     // The browser has optimized this worker's code by now, so it shrinks several times faster than a new one.
     this.#check.stop(worker);
@@ -241,7 +241,7 @@ class Attempt {
     const isShown = smallest.replay !== undefined && this.#show(worker, smallest.replay);
     const size = smallest.size ? `${smallest.size.replace(/; see --[\w-]+/, "")}. ` : "";
     finish(
-      bug ?? this.#advise({ loop: smallest.loop }),
+      ...(outcome.advice || outcome.loop ? bug : this.#advise({ caught, loop: smallest.loop })),
       ...describeFailure(screen, smallest.cause, smallest.kinds ?? []),
       leniency,
       isShown ? Attempt.#pointToCluster(`${size}The cluster replays it: select ← or Next.`) : remark(`${size}The cluster cannot replay this run, so read the report below.`),
@@ -315,8 +315,7 @@ async function checkGoal() {
   if (failure) {
     const isExpected = failure.kinds?.some((kind) => expects.includes(kind));
     // A caught error only explains a missed goal.
-    const advice = isExpected && failure.advice?.isCaught ? undefined : failure.advice;
-    await attempt.explain("Goal not reached", { ...failure, advice }, isExpected ? reach : undefined);
+    await attempt.explain("Goal not reached", isExpected ? { ...failure, caught: undefined } : failure, isExpected ? reach : undefined);
   } else if (failedCase) {
     attempt.explainCase(failedCase);
   } else if (expects.length > 0) {

@@ -122,7 +122,8 @@ async function answer(request) {
   figure.removeAttribute("aria-busy");
   figure.classList.remove("stale");
   const { problem, line, isCrash } = view;
-  const advice = adviceOf(view, playedText);
+  // Programs often catch a TypeError on purpose, so only a failed check mentions it.
+  const [advice] = adviceOf({ ...view, caught: view.caught?.isUndeclared ? view.caught : undefined }, playedText);
   if (isCrash) {
     suspend(current);
   }

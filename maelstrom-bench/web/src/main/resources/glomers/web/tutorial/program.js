@@ -139,14 +139,15 @@ function lineOfLoop(stack, text) {
 }
 
 /**
- * Returns the advice of a reply, or else points to the line that keeps sending messages.
- * @param {Pick<Reply, "advice" | "loop">} reply
+ * Returns the advice of a reply, or else the line that keeps sending messages, and also a caught error. The most likely cause is first.
+ * @param {Pick<Reply, "advice" | "loop" | "caught">} reply
  * @param {string} text the program
- * @returns {Reply["advice"]}
+ * @returns {NonNullable<Reply["advice"]>[]}
  */
-function adviceOf({ advice, loop }, text) {
+function adviceOf({ advice, loop, caught }, text) {
   const line = loop && lineOfLoop(loop, text);
-  return advice ?? (line ? { text: "This line keeps sending messages.", lines: [line] } : undefined);
+  const finding = advice ?? (line ? { text: "This line keeps sending messages.", lines: [line] } : undefined);
+  return (caught?.isUndeclared && !advice ? [caught, finding] : [finding, caught]).filter((item) => item !== undefined);
 }
 
 /** Loads the compiled bench for `workerText`: as WebAssembly if the browser can run it, and otherwise as the slower JavaScript. */

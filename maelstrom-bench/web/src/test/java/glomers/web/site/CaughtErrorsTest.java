@@ -79,6 +79,52 @@ final class CaughtErrorsTest {
             checkReplaced(
                 "1", "const \\{ echo }", "try { ecko; } catch (e) { throw e; } const { echo }"))
         .contains("crashed with ReferenceError")
-        .doesNotContain("hid the error");
+        .doesNotContain("handled the error");
+  }
+
+  @Test
+  void an_error_that_no_catch_sees_is_not_blamed_on_a_catch() throws InterruptedException {
+    String rejection =
+        "process.on('unhandledRejection', () => {}); return void (async () => ecko)(); $0";
+    assertThat(checkReplaced("1", "const \\{ echo }", rejection))
+        .contains("ecko is not defined, and the program handled the error.")
+        .doesNotContain("catch");
+  }
+
+  @Test
+  void a_harmless_error_does_not_replace_the_exceeded_limits() throws InterruptedException {
+    assertThat(
+            checkReplaced(
+                "3e",
+                "const ROUND_MILLIS = 500",
+                "try { typo; } catch {} const ROUND_MILLIS = 250"))
+        .contains("exceeds the limits", "✗", "Hint.", "typo is not defined");
+    assertThat(site.text("#problem")).isEmpty();
+  }
+
+  @Test
+  void a_harmless_error_does_not_replace_the_shrunk_run() throws Exception {
+    tutorial.open("5b");
+    tutorial.write(site.run("current.start") + "\ntry { typo; } catch {}\n");
+    assertThat(tutorial.resultOf("#full-test"))
+        .contains("ReferenceError: typo is not defined", "The cluster replays it");
+  }
+
+  @Test
+  void a_harmless_error_does_not_replace_the_line_that_keeps_sending() throws InterruptedException {
+    String send = "if (await compareAndSet(name, log";
+    tutorial.playReplaced(
+        "5b", send, "try { null.x; } catch {}\nif (await compareAndSet(name, ['never']");
+    assertThat(tutorial.check()).containsSubsequence("keeps sending messages", "threw TypeError");
+    assertThat(site.text("#problem")).contains("keeps sending messages");
+  }
+
+  @Test
+  void the_cluster_does_not_mark_a_caught_type_error_in_a_broken_run() throws InterruptedException {
+    tutorial.playReplaced(
+        "1", "const { echo }", "try { null.x; } catch { return; } const { echo }");
+    assertThat(site.run("run.view.caught.text")).contains("TypeError");
+    assertThat(site.run("BROKEN.includes(run.view.verdict.kind)")).isEqualTo("true");
+    assertThat(site.text("#problem")).isEmpty();
   }
 }
