@@ -36,7 +36,8 @@
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
-        <version>1.66.1</version>
+        <!-- Release 1.66 reports the whole page as crashed when LostWorkTest exhausts the memory of a frame. -->
+        <version>1.64.0</version>
         <scope>test</scope>
         <exclusions>
           <!-- Contains Node.js for every platform. The tests use the one on the PATH. -->
