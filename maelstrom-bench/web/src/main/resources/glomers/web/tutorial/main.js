@@ -84,7 +84,7 @@ workspace.onExternalChange = (/** @type {string} */ id, /** @type {boolean} */ w
   if (id === current.id) {
     reloadProgram();
     if (wasKept) {
-      inform(paragraph("Another tab changed this program. What you typed in this tab is under File, Earlier versions."));
+      inform(paragraph("Another tab changed this program. This tab's version is under File, Earlier versions."));
     }
   }
 };
