@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -233,14 +234,17 @@ final class Jars {
     return new Launch(file, command, Optional.empty(), Map.of());
   }
 
-  /** Returns a jar with the classes of a folder. */
-  static byte[] packClasses(Path folder) throws IOException {
+  /** Returns a jar with those files of a folder whose relative names match. */
+  static byte[] pack(Path folder, Predicate<String> includes) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var jar = new JarOutputStream(bytes);
         Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-        jar.putNextEntry(new JarEntry(folder.relativize(file).toString()));
-        Files.copy(file, jar);
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = folder.relativize(file).toString();
+        if (includes.test(name)) {
+          jar.putNextEntry(new JarEntry(name));
+          Files.copy(file, jar);
+        }
       }
     }
     return bytes.toByteArray();

@@ -7,11 +7,14 @@ import static java.util.stream.Collectors.joining;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Packages a reader's broadcast node as the build packages our solutions: as a jar that begins with
@@ -68,7 +71,7 @@ final class WarmJar {
     List<String> options = new ArrayList<>(program.options());
     options.add(STAND_IN_OPTION);
     options.add(resource("launcher/jvm-options").strip());
-    List<Path> folders = program.classPath().stream().filter(Files::isDirectory).toList();
+    List<Path> folders = foldersWithResources(program.classPath());
     return String.join(
         "\n",
         resource("launcher/find-jdk.sh"),
@@ -83,18 +86,41 @@ final class WarmJar {
         resource("launcher/launch.sh"));
   }
 
+  private static List<Path> foldersWithResources(List<Path> classPath) throws IOException {
+    List<Path> folders = new ArrayList<>();
+    for (Path folder : classPath.stream().filter(Files::isDirectory).toList()) {
+      try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+        if (files.anyMatch(file -> Files.isRegularFile(file) && !isClass(file.toString()))) {
+          folders.add(folder);
+        }
+      }
+    }
+    return folders;
+  }
+
+  private static boolean isClass(String name) {
+    return name.endsWith(".class");
+  }
+
   /** Returns a shell word that extends a class path by the given entries. */
   private static String appended(List<Path> entries) {
     return quote(entries.stream().map(entry -> ":" + entry).collect(joining()));
   }
 
-  /** Packs the classes of each folder into a jar, because the JVM makes no cache otherwise. */
+  /**
+   * Packs the classes of each folder into a jar, because the JVM makes no cache otherwise. The
+   * other files stay in their folder, unless a library's resource of the same name would then hide
+   * them.
+   */
   private static List<Path> asJars(List<Path> classPath, Path file, Builder builder)
       throws IOException {
+    List<Path> libraries = classPath.stream().filter(Files::isRegularFile).toList();
+    Predicate<String> isPacked =
+        name -> isClass(name) || libraries.stream().anyMatch(jar -> Jars.contains(jar, name));
     List<Path> jars = new ArrayList<>();
     for (Path entry : classPath) {
       Path jar = Path.of(file + ".classes", jars.size() + ".jar");
-      jars.add(Files.isDirectory(entry) ? builder.write(jar, Jars.packClasses(entry)) : entry);
+      jars.add(Files.isDirectory(entry) ? builder.write(jar, Jars.pack(entry, isPacked)) : entry);
     }
     return jars;
   }

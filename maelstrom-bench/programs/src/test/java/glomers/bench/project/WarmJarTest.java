@@ -21,6 +21,7 @@ final class WarmJarTest {
 
       void main() throws Exception {
         IO.print(Files.readString(Path.of(getClass().getResource("/greeting.txt").toURI())));
+        IO.print(new String(getClass().getResourceAsStream("/META-INF/NOTICE").readAllBytes()));
       }
       """;
 
@@ -30,11 +31,15 @@ final class WarmJarTest {
   @BeforeEach
   void compile() throws IOException {
     module = JavaSource.command(Files.writeString(folder.resolve("Mine.java"), SOURCE));
-    Files.writeString(module.classPath().getFirst().resolve("greeting.txt"), "hello");
+    Path classes = module.classPath().getFirst();
+    Files.writeString(classes.resolve("greeting.txt"), "hello");
+    // Jackson's jars have a resource of this name too.
+    Files.writeString(
+        Files.createDirectories(classes.resolve("META-INF")).resolve("NOTICE"), ", me");
   }
 
   @Test
-  void a_module_can_open_its_resources_as_files() throws Exception {
+  void resources_of_a_module_remain_files_and_precede_those_of_libraries() throws Exception {
     Path executable = folder.resolve("node");
     WarmJar.write(executable, module, new Builder(folder.resolve("cache"), _ -> {}));
 
@@ -42,7 +47,7 @@ final class WarmJarTest {
     builder.environment().put("GLOMERS_JVM_OPTIONS", "-XX:AOTMode=on"); // requires the cache
     Process node = builder.start();
 
-    assertThat(node.inputReader().readAllAsString()).endsWith("hello");
+    assertThat(node.inputReader().readAllAsString()).endsWith("hello, me");
     assertThat(node.waitFor()).isZero();
   }
 
