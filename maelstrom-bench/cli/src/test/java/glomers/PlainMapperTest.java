@@ -37,6 +37,8 @@ final class PlainMapperTest {
               .withImportOption(new ImportOption.DoNotIncludeTests())
               .withImportOption(location -> !location.contains("-tests.jar"))
               .withImportOption(location -> !location.contains("/glomers/bench/"))
+              // The warm-up's records have no generated codec, and never leave their process.
+              .withImportOption(location -> !location.contains("/startup/StandIn"))
               .importPackages("glomers")
               .stream()
               .filter(type -> type.isRecord() && type.isAssignableTo(Body.class))
