@@ -202,7 +202,7 @@ final class GoCommandsTest {
         RunSpec.of(plan, Programs.replaying(plan, project, NodeOptions.DEFAULTS).start());
     assertThat(replay.program()).isInstanceOf(WasmProgram.class);
     assertThat(CheckedRun.recorded(replay).verdict().reasons())
-        .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
+        .anyMatch(reason -> reason.contains("value 1 is lost: n1 acknowledged it at 0 s, but n0"));
   }
 
   @Test
