@@ -250,6 +250,7 @@
                       <exclude>META-INF/MANIFEST.MF</exclude>
                       <exclude>META-INF/versions/*/module-info.class</exclude>
                       <exclude>module-info.class</exclude>
+                      <exclude>THIRD-PARTY.txt</exclude>
                     </excludes>
                   </filter>
                 </filters>
@@ -488,7 +489,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <version>${surefire.version}</version>
             <configuration>
-              <skipTests>${skipTests}</skipTests>
               <includes>
                 <include>**/*Test.java</include>
               </includes>
