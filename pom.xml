@@ -70,6 +70,8 @@
     <tests.perCore>1</tests.perCore>
     <skipTests>false</skipTests>
     <tests.skipSurefire>${skipTests}</tests.skipSurefire>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipITs>${skipTests}</skipITs>
 
     <!-- The remaining properties limit Surefire to unit tests. The profiles thorough and named-tests clear them. -->
     <excludedGroups>integration</excludedGroups>
