@@ -103,12 +103,14 @@ public record Challenge(
   private static final int FEW_WRITES_SEEDS = 10;
 
   /**
-   * Gives the scenario the round trips of a real machine, whereas a simulation without latency has
+   * Gives the scenario the round trips of a busy machine, whereas a simulation without latency has
    * much shorter ones. That exposes a timer whose read and write of a key race with the key's
-   * owner.
+   * owner. Longer round trips would not help, because the clients then send fewer requests.
    */
   private static final Settings SLOW_SERVICE =
-      Settings.NONE.with(LATENCY, 2).with(NEMESIS, Set.of());
+      Settings.NONE.with(LATENCY, 5).with(NEMESIS, Set.of());
+
+  private static final int SLOW_SERVICE_SEEDS = 2;
 
   /**
    * Keeps a partition in place under the scenario's own load, which exposes a backlog that outgrows
@@ -244,7 +246,7 @@ public record Challenge(
               : Collections.nCopies(PARTITION_SEEDS, shortened(given, LONG_PARTITION)));
     }
     if (kind.isCounter() && hasPeers) {
-      runs.add(shortened(given, SLOW_SERVICE));
+      runs.addAll(Collections.nCopies(SLOW_SERVICE_SEEDS, shortened(given, SLOW_SERVICE)));
     }
     return runs;
   }

@@ -140,7 +140,7 @@ final class ChallengeTest {
 
     assertThat(slow.load().rate()).isEqualTo(100);
     assertThat(slow.load().timeLimitSeconds()).isEqualTo(20);
-    assertThat(slow.adversity().latency().meanMillis()).isEqualTo(2);
+    assertThat(slow.adversity().latency().meanMillis()).isEqualTo(5);
   }
 
   @Test
