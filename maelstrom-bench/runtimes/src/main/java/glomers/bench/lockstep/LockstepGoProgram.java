@@ -135,7 +135,8 @@ public final class LockstepGoProgram implements ProgramSource {
             new LockstepGuest.Machine(
                 PollingBackoff.Mode.NONE,
                 preemptionShare / starts.incrementAndGet(),
-                hasInterfaces);
+                hasInterfaces,
+                true);
         return new LockstepGuest(
             supervisor(arguments), launch.file(), files, nextProcess++, machine, world);
       };

@@ -47,8 +47,13 @@ final class LockstepGuest extends StreamGuest {
    * @param backoff selects the polling loops that are slowed down
    * @param preemptionShare the fraction of the preemption points at which a thread pauses
    * @param hasInterfaces whether a Go node can list network interfaces
+   * @param keepsStdinMode whether a Python node's STDIN stays non-blocking when the node begins
    */
-  record Machine(PollingBackoff.Mode backoff, double preemptionShare, boolean hasInterfaces) {}
+  record Machine(
+      PollingBackoff.Mode backoff,
+      double preemptionShare,
+      boolean hasInterfaces,
+      boolean keepsStdinMode) {}
 
   private final NodeServer server;
   private final Path program;
@@ -90,7 +95,7 @@ final class LockstepGuest extends StreamGuest {
   static boolean endsForWantOfProcess(SocketChannel socket, Path folder) throws IOException {
     var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket)));
     byte[] surroundings =
-        ("0 0 1 false 2 false 1 false " + folder).getBytes(StandardCharsets.UTF_8);
+        ("0 0 1 false CLOCKED false 1 false false " + folder).getBytes(StandardCharsets.UTF_8);
     socket.write(turn(0, 0, surroundings));
     boolean wantsProcess = false;
     int kind;
@@ -130,7 +135,8 @@ final class LockstepGuest extends StreamGuest {
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
             + (files.areKept() + " " + machine.backoff + " " + recordsOrigins + " ")
-            + (world.clock().wallTickNanos() + " " + machine.hasInterfaces + " " + files.folder());
+            + (world.clock().wallTickNanos() + " " + machine.hasInterfaces + " ")
+            + (machine.keepsStdinMode + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }
 

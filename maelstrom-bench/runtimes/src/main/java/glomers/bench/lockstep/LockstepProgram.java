@@ -6,6 +6,7 @@ import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.origin.SourceFiles;
+import glomers.bench.plan.Plan;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -176,6 +177,15 @@ public final class LockstepProgram implements ProgramSource {
     }
   }
 
+  /**
+   * Returns whether a plan of this program needs tracing. Every prelude that supports a Node.js
+   * with {@code mkstemp} marks its plans, and all earlier releases traced that interpreter.
+   */
+  public boolean needsTracingFor(Plan plan) {
+    return plan.toDecisions().schedulerVersion() < SchedulerVersion.SLOW_SPINNING
+        && interpreters.values().stream().anyMatch(NodeServer::hasMkstemp);
+  }
+
   /** Returns the interpreter for a node. Nodes with adjacent numbers get different hash seeds. */
   private NodeServer interpreter(List<String> arguments, int number) {
     int salt = launch.executableName().startsWith("node") ? 0 : number % SALTS;
@@ -233,18 +243,25 @@ public final class LockstepProgram implements ProgramSource {
         launch.environment().getOrDefault(variable, System.getenv(variable)));
   }
 
+  private static LockstepGuest.Machine machineOf(long schedulerVersion) {
+    return new LockstepGuest.Machine(
+        PollingBackoff.Mode.of(schedulerVersion),
+        0,
+        false,
+        schedulerVersion >= SchedulerVersion.NON_BLOCKING_STDIN);
+  }
+
   /** Starts the nodes of one run, with consecutive process IDs as on a single machine. */
   private final class Run implements ProgramSource {
     private int started;
     private int firstSalt;
-    private PollingBackoff.Mode backoff = PollingBackoff.Mode.SPINNING;
+    private LockstepGuest.Machine machine = machineOf(SchedulerVersion.LATEST);
 
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
-        backoff =
-            PollingBackoff.Mode.of(decisions.schedulerVersion(SchedulerVersion.SLOW_SPINNING));
+        machine = machineOf(decisions.schedulerVersion(SchedulerVersion.LATEST));
         return nodes.create(output, chance, decisions);
       };
     }
@@ -258,7 +275,6 @@ public final class LockstepProgram implements ProgramSource {
         }
         try {
           NodeServer interpreter = interpreter(arguments, firstSalt + started);
-          var machine = new LockstepGuest.Machine(backoff, 0, false);
           return new LockstepGuest(
               interpreter, launch.file(), files, FIRST_PROCESS + started++, machine, world);
         } catch (UncheckedIOException e) {

@@ -14,7 +14,8 @@
  * the bench closes it. Every later connection represents one incarnation of a node, from its start
  * until it is killed. Several incarnations can run at once, each with its own memory. Python forks
  * a process for each incarnation, Node.js starts a worker thread, and the supervisor starts the Go
- * program.
+ * program. A Node.js that has {@code mkstemp} first creates a file beside the socket, with that
+ * word as its extension.
  *
  * <h2>Turns</h2>
  *
@@ -29,7 +30,7 @@
  *   <li>New input for STDIN, which is never closed.
  * </ol>
  *
- * <p>The first input is not a message. It consists of nine values separated by spaces:
+ * <p>The first input is not a message. It consists of ten values separated by spaces:
  *
  * <ol>
  *   <li>The offset from virtual time to Unix time, in nanoseconds.
@@ -41,6 +42,8 @@
  *   <li>{@code true} if the node must report the events of its tasks.
  *   <li>The resolution of the wall clock, in nanoseconds.
  *   <li>{@code true} if a Go node has network interfaces.
+ *   <li>{@code true} if a Python node's STDIN stays non-blocking, in case the program has made it
+ *       so.
  *   <li>The directory that holds all files that the node changes.
  * </ol>
  *

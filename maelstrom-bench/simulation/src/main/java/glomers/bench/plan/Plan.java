@@ -187,7 +187,11 @@ public record Plan(
   /** Returns a copy that records the program's {@link ProgramSource#schedulerVersion}. */
   public Plan markedFor(ProgramSource program) {
     OptionalLong version = program.schedulerVersion();
-    return version.isEmpty() ? this : deciding(all -> all.put(SCHEDULER, version.getAsLong()));
+    return version.isEmpty() ? this : withSchedulerVersion(version.getAsLong());
+  }
+
+  public Plan withSchedulerVersion(long version) {
+    return deciding(all -> all.put(SCHEDULER, version));
   }
 
   /** Returns whether the plan was recorded with the given version of the scheduler. */

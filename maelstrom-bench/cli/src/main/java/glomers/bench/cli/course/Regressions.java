@@ -7,6 +7,7 @@ import glomers.bench.cli.output.RunFiles;
 import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
+import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.network.Latency;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
@@ -200,8 +201,9 @@ final class Regressions {
   }
 
   /**
-   * Gives a plan this check's nodes, rules and final phase. Like a quick run, a truncated plan
-   * gives the nodes as much time to start and to converge as the scenario does.
+   * Gives a plan this check's nodes, rules, scheduler and final phase. An earlier scheduler may
+   * itself have caused the failure. Like a quick run, a truncated plan gives the nodes as much time
+   * to start and to converge as the scenario does.
    */
   private Plan completed(Plan plan, boolean isOfSearch) {
     TestOptions options = plan.options();
@@ -213,6 +215,7 @@ final class Regressions {
     TestOptions.Demands demands = isOfSearch ? options.demands() : scenario().demands();
     RuleSet rules = given.get(Setting.RULES).orElse(isOfSearch ? RuleSet.ALL : RuleSet.MAELSTROM);
     return plan.withOptions(inOwnCluster(options).withDemands(demands).withRules(rules))
+        .withSchedulerVersion(SchedulerVersion.LATEST)
         .withFinalPhase();
   }
 

@@ -77,7 +77,7 @@ const untouched = [globalThis, process, process.env, console, JSON, Math, ...kin
 ]);
 
 parentPort.on('message', descriptor => {
-  const [offset, seed, pid, keepsFiles, , recordsOrigins, , , ...folder] = bench.begin(descriptor).split(' ');
+  const [offset, seed, pid, keepsFiles, , recordsOrigins, , , , ...folder] = bench.begin(descriptor).split(' ');
   own(process, { pid: Number(pid), ppid: 1, argv: [process.execPath, program, ...argv] });
   clock.begin(Number(offset));
   chance.begin(BigInt(seed));

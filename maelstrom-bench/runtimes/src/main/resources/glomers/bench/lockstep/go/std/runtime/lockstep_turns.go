@@ -69,6 +69,7 @@ func init() {
 	lockstepRecordsOrigins = field() == "true"
 	lockstepWallTickNanos = int64(lockstepDecimal(field()))
 	lockstepHasInterfaces = field() == "true"
+	field() // only Python nodes begin after the program has started
 	lockstepFolder = rest
 
 	lockstepOrderState = uint64(lockstepRequest('t', ""))
