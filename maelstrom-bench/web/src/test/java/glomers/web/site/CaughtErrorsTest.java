@@ -2,37 +2,21 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what Check says about an error that the program's own {@code catch} hides. */
-final class CaughtErrorsTest {
-
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
+final class CaughtErrorsTest extends SharedBrowser {
 
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() {
     site.useOneWorker();
-    tutorial = new TutorialPage(site);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   /** Checks a screen's solution, in which the first match of a pattern is replaced. */
-  private static String checkReplaced(String screen, String pattern, String replacement)
+  private String checkReplaced(String screen, String pattern, String replacement)
       throws InterruptedException {
     tutorial.open(screen);
     String solution = site.run("current.solution");

@@ -4,53 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.web.Programs;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the editor and its verdicts on a reader's program, in a real browser. */
 @Order(1)
-final class EditorTest {
+final class EditorTest extends SharedBrowser {
 
   private static final String FINISHED = "Goal (not )?reached|Full report|Not checked|limits";
 
-  private static SiteBrowser site;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() {
     site.useOneWorker();
   }
 
   @BeforeEach
   void forgetEarlierVisits() throws InterruptedException {
     site.browser.emulate(1366, 650, false, false);
-    site.browser.open(site.address("languages.html"));
-    site.run("localStorage.clear(), ''");
+    clearStorage();
     site.requests.clear();
   }
 
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
-
   /** Types at the cursor, as a keyboard does. */
-  private static void insert(String text) {
+  private void insert(String text) {
     site.run("editor.focus(), document.execCommand('insertText', false, %s)", text);
   }
 
-  private static String markedProblem() throws InterruptedException {
+  private String markedProblem() throws InterruptedException {
     site.await(".wrong", "\\S");
     return site.run("document.querySelector('.wrong').dataset.problem");
   }

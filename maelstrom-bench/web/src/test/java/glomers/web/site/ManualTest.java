@@ -8,29 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the manual's sidebar and search in a real browser, which opens the pages from disk. */
-final class ManualTest {
+final class ManualTest extends SharedBrowser {
 
-  private static SiteBrowser site;
-
-  @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
-
-  private static Page open(String address) throws InterruptedException {
+  private Page open(String address) throws InterruptedException {
     site.browser.open(SiteBrowser.SITE.resolve(address));
     return site.browser.page();
   }

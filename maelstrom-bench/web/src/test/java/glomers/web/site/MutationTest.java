@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import glomers.web.Programs;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,14 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("integration")
 @Order(1)
-final class MutationTest {
+final class MutationTest extends SharedBrowser {
 
   private static final int SAMPLE_SIZE = 12;
 
@@ -45,14 +42,9 @@ final class MutationTest {
 
   private static final Map<String, String> MUTANTS = new LinkedHashMap<>();
 
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() throws IOException, InterruptedException {
     site.useOneWorker();
-    tutorial = new TutorialPage(site);
     tutorial.open("init");
     // The live cluster would start two more workers for each program. ReplayTest covers it.
     site.run("void (playSoon = adoptBench = () => {})");
@@ -61,13 +53,6 @@ final class MutationTest {
       assertThat(MUTANTS.put(name, mutant.path("program").asString()))
           .as("another mutant named %s", name)
           .isNull();
-    }
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
     }
   }
 
@@ -102,7 +87,7 @@ final class MutationTest {
     return shuffled.stream().limit(SAMPLE_SIZE);
   }
 
-  private static void assertOutcome(String name, String code, String expected) {
+  private void assertOutcome(String name, String code, String expected) {
     site.run("openScreen(screenAt(%s))", screenOf(name));
     tutorial.write(code);
     site.run("setFeedback(current, ''), checkGoal()");
@@ -138,7 +123,7 @@ final class MutationTest {
   }
 
   /** Returns the test of a changed solution, whose name starts with its screen and its outcome. */
-  private static DynamicTest testOfChange(String name, String diff) {
+  private DynamicTest testOfChange(String name, String diff) {
     return dynamicTest(
         name,
         () ->

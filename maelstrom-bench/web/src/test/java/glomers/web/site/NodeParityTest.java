@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -33,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * compares their output. Each snippet receives an init message. Its input stays open unless its
  * name contains "eof".
  */
-final class NodeParityTest {
+final class NodeParityTest extends SharedBrowser {
 
   private static final String REFUSED = " refused";
   private static final String INPUT =
@@ -47,20 +46,10 @@ final class NodeParityTest {
 
   @TempDir private static Path folder;
 
-  private static SiteBrowser site;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() throws IOException, InterruptedException {
     site.open("tutorial.html#1");
     site.run("void (() => {\n" + Programs.text("parity.js").replace("%", "%%") + "})()");
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   @TestFactory
@@ -96,7 +85,7 @@ final class NodeParityTest {
     assertThat(emulation.path("stderr").asString()).isEqualTo("4\n");
   }
 
-  private static void check(String title, String text, JsonNode typescript)
+  private void check(String title, String text, JsonNode typescript)
       throws IOException, InterruptedException {
     String name = title.replace(REFUSED, "");
     boolean closesInput = name.contains("eof");

@@ -3,20 +3,16 @@ package glomers.web.site;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the site's playground with all of our solutions. */
-final class PlaygroundTest {
+final class PlaygroundTest extends SharedBrowser {
 
   /**
    * Plays each solution's prepared run on a cluster, with each disk setting that the page offers,
@@ -80,37 +76,27 @@ final class PlaygroundTest {
   private static final String COMMITTED_IN_RAFT =
       "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}/wait/all/all/wait/all/all";
 
-  private static SiteBrowser site;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() throws InterruptedException {
     site.browser.reduceMotion();
     site.open("play.html");
   }
 
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
-
-  private static void play(String link) {
+  private void play(String link) {
     assertThat(site.run("openLink(%s)", link)).as("the notice").isEmpty();
   }
 
-  private static void awaitMoves() throws InterruptedException {
+  private void awaitMoves() throws InterruptedException {
     site.awaitTrue("!run.isBusy");
   }
 
-  private static void next() throws InterruptedException {
+  private void next() throws InterruptedException {
     site.browser.page().click(".next");
     awaitMoves();
   }
 
   /** Selects Next until the run has ended, and fails if that takes more than some moves. */
-  private static void finishWithin(int maxMoves) throws InterruptedException {
+  private void finishWithin(int maxMoves) throws InterruptedException {
     for (int move = 0; move < maxMoves && site.browser.page().isEnabled(".next"); move++) {
       next();
     }

@@ -7,48 +7,28 @@ import glomers.bench.json.Json;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Tests that the tutorial opens what readers stored with the editor that preceded it. That editor,
  * at commit 90c95b9c, wrote both JSON files.
  */
-final class ReleasedWorkTest {
+final class ReleasedWorkTest extends SharedBrowser {
 
   private static final String EXPORT = "released-export.json";
 
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
-
-  @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
-    tutorial = new TutorialPage(site);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
-
   @BeforeEach
   void forgetEarlierVisits() throws InterruptedException {
-    site.browser.open(site.address("languages.html"));
-    site.run("localStorage.clear(), ''");
+    clearStorage();
   }
 
-  private static String reachedGoals() {
+  private String reachedGoals() {
     return site.run("SCREENS.filter(isReached).map(({ id }) => id).join()");
   }
 
-  private static void assertAllWorkOpens() throws IOException, InterruptedException {
+  private void assertAllWorkOpens() throws IOException, InterruptedException {
     JsonNode work = Json.parse(Programs.text(EXPORT));
     for (String challenge : Course.challenges()) {
       site.run("openScreen(screenAt(%s))", challenge);

@@ -4,38 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the tutorial's replay of failed checks, in a real browser. */
-final class ReplayTest {
-
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
-
-  @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
-    tutorial = new TutorialPage(site);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
+final class ReplayTest extends SharedBrowser {
 
   /** Checks a buggy program, and returns the result once the replay is ready. */
-  private static String check(String bug) throws IOException, InterruptedException {
+  private String check(String bug) throws IOException, InterruptedException {
     tutorial.writeBug(bug);
     String result = tutorial.check();
     assertThat(result).contains("The cluster replays it");
@@ -43,7 +23,7 @@ final class ReplayTest {
     return result;
   }
 
-  private static void stepToTheEnd() throws InterruptedException {
+  private void stepToTheEnd() throws InterruptedException {
     while (tutorial.hasNextMove()) {
       tutorial.next();
     }

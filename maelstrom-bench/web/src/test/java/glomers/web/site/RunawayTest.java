@@ -2,50 +2,33 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the tutorial stays usable whatever a program sends, logs or schedules. */
-final class RunawayTest {
+final class RunawayTest extends SharedBrowser {
 
   private static final String FORWARD = "send(peer, { type: 'forward', value });";
 
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() {
     site.useOneWorker();
-    tutorial = new TutorialPage(site);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   @AfterEach
   void forgetPrograms() throws InterruptedException {
-    site.open("languages.html");
-    site.run("localStorage.clear(), ''");
+    clearStorage();
   }
 
-  private static int count(String selector) {
+  private int count(String selector) {
     return tutorial.page().locator(selector).count();
   }
 
-  private static void assertSolutionPasses() throws InterruptedException {
+  private void assertSolutionPasses() throws InterruptedException {
     tutorial.write(site.run("current.solution"));
     assertThat(tutorial.check()).startsWith("Goal reached");
   }

@@ -2,36 +2,20 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that "Messages and logs" shows the events that made a check fail. */
-final class TranscriptTest {
-
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
+final class TranscriptTest extends SharedBrowser {
 
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() {
     site.useOneWorker();
-    tutorial = new TutorialPage(site);
   }
 
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
-  }
-
-  private static String transcript() {
+  private String transcript() {
     return site.run("byId('lines').textContent");
   }
 

@@ -4,43 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import glomers.web.Programs;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the tutorial's screens in a real browser. */
 @Order(1)
-final class TutorialTest {
-
-  private static SiteBrowser site;
-  private static TutorialPage tutorial;
+final class TutorialTest extends SharedBrowser {
 
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() {
     site.useOneWorker();
-    tutorial = new TutorialPage(site);
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   @BeforeEach
   void forgetEarlierVisits() throws InterruptedException {
-    site.browser.open(site.address("languages.html"));
-    site.run("localStorage.clear(), ''");
+    clearStorage();
   }
 
   @TestFactory
@@ -52,7 +35,7 @@ final class TutorialTest {
     return Stream.of(ids).map(id -> dynamicTest(id, () -> solve(id)));
   }
 
-  private static void solve(String id) throws InterruptedException {
+  private void solve(String id) throws InterruptedException {
     tutorial.open(id);
     boolean isPlayed = site.run("isPlayed(current)").equals("true");
     if (isPlayed) {
@@ -77,7 +60,7 @@ final class TutorialTest {
     assertThat(site.browser.complaints()).isEmpty();
   }
 
-  private static void assertThatTheTradeOffShowsBothCosts(String screen) {
+  private void assertThatTheTradeOffShowsBothCosts(String screen) {
     if (screen.equals("3e")) {
       assertThat(site.text("#feedback"))
           .containsPattern("Messages per operation: \\d")
@@ -260,7 +243,7 @@ final class TutorialTest {
     assertThat(site.text("#feedback")).startsWith("Goal reached");
   }
 
-  private static void tabTo(String label) {
+  private void tabTo(String label) {
     String isThere =
         "document.activeElement.matches('button') && document.activeElement.textContent.startsWith(%s)";
     for (int presses = 0; !site.run(isThere, label).equals("true"); presses++) {

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.web.Programs;
 import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the editor's WebAssembly build with the JavaScript build, which other tests compare with
  * the JVM.
  */
-final class WebAssemblyTest {
+final class WebAssemblyTest extends SharedBrowser {
 
   /** Checks one seed at a light load, and plays one request in the live cluster. */
   private static final String RESULTS =
@@ -36,20 +33,10 @@ final class WebAssemblyTest {
       })(%s, %s, COMPILED)
       """;
 
-  private static SiteBrowser site;
-
   @BeforeAll
-  static void start(@TempDir Path profile) throws IOException, InterruptedException {
-    site = new SiteBrowser(profile);
+  void start() throws InterruptedException {
     site.open("tutorial.html#1");
     site.run("Promise.all([load('java.js'), load('java-wasm.js')]).then(() => '')");
-  }
-
-  @AfterAll
-  static void close() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   @Test
@@ -82,7 +69,7 @@ final class WebAssemblyTest {
         .doesNotContain("\"problem\"");
   }
 
-  private static String sameResults(String challenge, String program) {
+  private String sameResults(String challenge, String program) {
     String webAssembly = "`(${javaWasm})((${wasmBytes})())`";
     String results = site.run(RESULTS.replace("COMPILED", webAssembly), challenge, program);
     assertThat(results)
