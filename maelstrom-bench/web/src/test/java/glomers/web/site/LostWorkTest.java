@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each way in which a reader could lose a program, in a real browser. */
 final class LostWorkTest {
@@ -299,6 +303,31 @@ final class LostWorkTest {
     assertThat(site.run("workspace.reached.toSorted().join()")).isEqualTo("1,2,5a");
     assertThat(site.run("workspace.passed.toSorted().join()")).isEqualTo("1,5a");
     assertThat(restoreLatestVersion()).isEqualTo("// mine");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 20})
+  void a_tab_that_is_opened_after_a_clearing_adds_to_the_earlier_versions(int count)
+      throws Exception {
+    for (int draft = count; draft > 0; draft--) {
+      type("// " + draft);
+      site.click("Start from our code");
+    }
+    site.run("localStorage.clear()");
+
+    String first = site.browser.openTab();
+    site.open("tutorial.html#1");
+    type("// 0");
+    site.click("Start from our code");
+    site.browser.switchTo(first);
+    site.awaitTrue("workspace.versions('1')[0].text === '// 0'");
+    List<String> kept = IntStream.rangeClosed(0, count).limit(20).mapToObj(i -> "// " + i).toList();
+    String texts = "workspace.versions('1').map(({ text }) => text).join()";
+    assertThat(site.run(texts).split(",")).containsExactlyElementsOf(kept);
+
+    site.awaitTrue("localStorage.getItem('glomers versions 1').includes('// 1')");
+    site.open("tutorial.html#1");
+    assertThat(site.run(texts).split(",")).containsExactlyElementsOf(kept);
   }
 
   @Test
