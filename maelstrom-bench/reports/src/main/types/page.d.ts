@@ -88,7 +88,7 @@ interface View {
   asks: Invocation[];
   /** The output of each node's read at the end of the simulation. */
   finalReads: Record<string, unknown>;
-  ends: Record<string, string>;
+  ends: Record<string, { text: string; isForecast: boolean }>;
   sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
   verdict: { kind: string; reason: string; cause: string; kinds: string[]; isForecast: boolean };
   replay?: { recording: string; captions: string[]; diagram: TraceDiagram; moves: Choice[] };

@@ -202,6 +202,12 @@ final class Game {
     return RunSpec.of(plan, program).run(observer, new MessageJournal());
   }
 
+  /** Simulates a state's run again, and stops it at the state's current time. */
+  RunRecord runUntil(GameState now) {
+    long loopNanos = now.run().record().timing().beganNanos() + now.nanos();
+    return run(now.plan(), program, Cutoff.after(loopNanos));
+  }
+
   /** Returns the messages that are sent when a plan runs. */
   List<Sent> sentIn(Plan plan) {
     return GameState.sent(run(plan, program));

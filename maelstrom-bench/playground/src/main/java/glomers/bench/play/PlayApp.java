@@ -254,7 +254,7 @@ public final class PlayApp {
     view.put("choices", choices);
     view.put(
         "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
-    view.put("ends", ends(run.record()));
+    view.put("ends", ends(game, now));
     view.put("sight", ObservedState.of(game, now));
     view.put("verdict", verdict(kind(game, choices, now), run, now.nanos(), now.failsLater()));
     view.put("kept", kept(request, now.plan().markedFor(game.program), run));
@@ -277,7 +277,7 @@ public final class PlayApp {
         IntStream.rangeClosed(0, count)
             .mapToObj(i -> new Done(replay.nanosAfter(i), i == replay.length() && now.isBroken()))
             .toList());
-    view.put("ends", isOver ? ends(now.run().record()) : Map.of());
+    view.put("ends", isOver ? ends(game, now) : Map.of());
     view.put("sight", replay.observedAfter(count));
     view.put("verdict", verdict(kind, now.run(), now.nanos(), false));
     view.put("kept", kept(request, replay.plan(), now.run()));
@@ -368,10 +368,23 @@ public final class PlayApp {
   /** The time and the status of the run after a choice. */
   record Done(long nanos, boolean isBroken) {}
 
-  /** Returns each node's reason for exiting, or another error that it reported. */
-  private static Map<String, String> ends(RunRecord result) {
-    Map<String, String> ends = new HashMap<>(result.finalState().exceptions());
-    result.failure().ifPresent(failure -> ends.put(failure.ended(), failure.sentence()));
+  /**
+   * A node's reason for exiting, or another error that it reports.
+   *
+   * @param isForecast whether the error has not happened yet
+   */
+  record End(String text, boolean isForecast) {}
+
+  private static Map<String, End> ends(Game game, GameState now) {
+    RunRecord record = now.run().record();
+    Map<String, String> exceptions = record.finalState().exceptions();
+    // A record lacks the time of each node's exception, so only a shorter run can show it.
+    RunRecord past = exceptions.isEmpty() ? record : game.runUntil(now);
+    Map<String, End> ends = new HashMap<>();
+    exceptions.forEach((node, text) ->
+        ends.put(node, new End(text, !past.finalState().exceptions().containsKey(node))));
+    boolean endsLater = record.timing().endNanos() > now.nanos();
+    record.failure().ifPresent(one -> ends.put(one.ended(), new End(one.sentence(), endsLater)));
     return ends;
   }
 

@@ -103,6 +103,6 @@ function historyLines(run) {
   const moves = view.choices.flatMap(({ act }, index) =>
     ["KILL", "CUT"].includes(act) ? [{ "time-nanos": view.done[index].nanos, who: "you", arrow: "none", whom: "", what: describeMove(run, index) }] : [],
   );
-  const crashes = Object.entries(view.ends).map(([who, what]) => ({ "time-nanos": nowOf(view), who, arrow: "none", whom: "", what: Outlook.worded(Format.value(what), view.verdict.isForecast), amiss: true }));
+  const crashes = Object.entries(view.ends).map(([who, { text, isForecast }]) => ({ "time-nanos": nowOf(view), who, arrow: "none", whom: "", what: Outlook.worded(Format.value(text), isForecast), amiss: true }));
   return [...[...requests, ...moves, ...messageLines(view)].sort((a, b) => a["time-nanos"] - b["time-nanos"]), ...crashes];
 }

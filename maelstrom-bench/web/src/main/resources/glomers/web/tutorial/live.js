@@ -135,7 +135,7 @@ async function answer(request) {
     Object.assign(view.verdict, { reason: advice.text, isForecast: false });
   }
   if (playedText === editor.getValue() && !advice?.isMissingHandler) {
-    const end = problem ?? Object.values(view.ends)[0];
+    const end = problem ?? Object.values(view.ends)[0]?.text;
     if (advice && !problem && (end || isBroken)) {
       complain(advice.text, lineOfAdvice(advice, playedText));
     } else if (end && line) {

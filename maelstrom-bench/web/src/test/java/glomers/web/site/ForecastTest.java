@@ -38,6 +38,29 @@ final class ForecastTest extends SharedBrowser {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          setTimeout(log, 900);  | false | true
+          log();                 | false | false
+          log(); values.add(99); | true  | false
+          """)
+  void a_logged_error_is_a_forecast_until_it_is_logged_whatever_the_verdict(
+      String code, boolean isVerdictForecast, boolean isErrorForecast) throws InterruptedException {
+    String log = "const log = () => console.error(new Error('oops').stack); ";
+    tutorial.playReplaced("3b", "values.add(value);", log + code + " values.add(value);");
+    String error = "historyLines(run).at(-1).what";
+
+    assertThat(site.text("#own .verdict").contains("Forecast")).isEqualTo(isVerdictForecast);
+    assertThat(site.run(error))
+        .startsWith((isErrorForecast ? "Forecast for this run: " : "") + "Error: oops");
+
+    site.run("run.choose('WAIT')");
+    assertThat(site.run(error)).startsWith("Error: oops");
+  }
+
   @Test
   void the_status_states_a_forecast_once() throws InterruptedException {
     tutorial.playReplaced("3b", "values.add(request.body.value);", "values.add(99);");
