@@ -33,6 +33,9 @@ import tools.jackson.databind.JsonNode;
  */
 record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, List<Sent> sent) {
 
+  /** The anomalies which say that something never happens. Only the end of a run can show that. */
+  private static final Set<String> ABSENCES = Set.of("unseen", "never-ok");
+
   /**
    * A message between nodes, or to or from a service.
    *
@@ -107,7 +110,11 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, L
   boolean failsLater() {
     RunRecord record = run.record();
     Optional<Anomaly> anomaly = run.verdict().decisiveAnomaly();
-    List<Operation> evidence = anomaly.map(Anomaly::operations).orElse(List.of());
+    List<Operation> evidence =
+        anomaly
+            .filter(one -> !ABSENCES.contains(one.type()))
+            .map(Anomaly::operations)
+            .orElse(List.of());
     if (!evidence.isEmpty()) {
       return evidence.stream().anyMatch(one -> one.isFinal() || one.completedNanos() > nanos());
     }

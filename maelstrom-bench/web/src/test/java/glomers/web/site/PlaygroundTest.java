@@ -241,6 +241,7 @@ final class PlaygroundTest extends SharedBrowser {
         "unique-ids/counting/ask~n1~generate~null/kill~n1/kill~n1; again; true",
         "unique-ids/counting/ask~n1~generate~null/kill~n1/kill~n1/ask~n1~generate~null; again; false",
         "broadcast/flood/ask~n0~broadcast~1/lose~n0:n2.0; 1 is lost; true",
+        "kafka/owner/ask~n2~send~{\"key\":\"k\",\"msg\":1}/kill~n2; no poll returned; true",
         "broadcast/retry/kill~n1/ask~n1~broadcast~1; no definite reply; true",
         "g-counter/seq-kv/ask~n0~add~1; is still open; false"
       })
