@@ -331,6 +331,20 @@ final class LostWorkTest {
   }
 
   @Test
+  void older_versions_that_another_tab_stores_do_not_displace_the_newest() throws Exception {
+    type("// newest");
+    site.click("Start from our code");
+
+    site.run(
+        """
+        localStorage.setItem('glomers versions 1', JSON.stringify(
+            Array.from({ length: 20 }, (_, age) => ({ text: `// ${age}`, reason: '', millis: 20 - age }))))
+        """);
+
+    assertThat(site.run("workspace.versions('1')[0].text")).isEqualTo("// newest");
+  }
+
+  @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
     site.run(
