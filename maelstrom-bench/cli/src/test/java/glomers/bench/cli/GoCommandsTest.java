@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.cli.options.Programs;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.plan.Plan;
 import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.HostTools;
@@ -74,6 +75,21 @@ final class GoCommandsTest {
     String plan = find("reproduce .*--plan (\\S+)", bench.out());
     assertThat(BenchCli.run("test --no-store --bin " + EXPERIMENTS + " --plan " + plan).out())
         .contains("duplicate-id");
+  }
+
+  @Test
+  void the_plan_of_a_replayed_failure_is_replayed_in_lockstep() {
+    String check =
+        "2 %s --simulate --no-quick --no-shrink --time-limit 1 --node-count 1 --concurrency 4"
+                .formatted(EXPERIMENTS)
+            + " --rate 300 --runs 8 --seed 1 --store %s -- append".formatted(folder);
+    BenchCli.run(check);
+
+    String second = BenchCli.run(check).out();
+
+    assertThat(second).contains("fails in the replay of an earlier failure");
+    Plan plan = Programs.plan(Path.of(find("reproduce .*--plan (\\S+)", second)), _ -> {});
+    assertThat(LockstepGoProgram.hasRecorded(plan)).isTrue();
   }
 
   @Test

@@ -95,16 +95,20 @@ final class Game {
     TestOptions played = options.withLoad(new Load(CONCURRENCY, 1, 1, 10)).withAdversity(adversity);
     this.beginning =
         new Plan(
-            Clock.VIRTUAL,
-            checked(
-                played, options.nodes().size(), Durability.CLUSTER, promises.consistencyModels()),
-            arguments,
-            clients,
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            TURN_NANOS,
-            true);
+                Clock.VIRTUAL,
+                checked(
+                    played,
+                    options.nodes().size(),
+                    Durability.CLUSTER,
+                    promises.consistencyModels()),
+                arguments,
+                clients,
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                TURN_NANOS,
+                true)
+            .markedFor(program);
   }
 
   private static TestOptions checked(

@@ -257,7 +257,7 @@ public final class PlayApp {
     view.put("ends", ends(game, now));
     view.put("sight", ObservedState.of(game, now));
     view.put("verdict", verdict(kind(game, choices, now), run, now.nanos(), now.failsLater()));
-    view.put("kept", kept(request, now.plan().markedFor(game.program), run));
+    view.put("kept", kept(request, now.plan(), run));
     return view;
   }
 

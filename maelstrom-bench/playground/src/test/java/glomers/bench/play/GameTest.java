@@ -2,7 +2,9 @@ package glomers.bench.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.json.Json;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
@@ -28,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +69,29 @@ final class GameTest {
         ProgramSource.of(Nodes.programOf(PROGRAMS.get(workload), arguments)),
         TestOptions.defaults(workload, 3),
         List.of(arguments));
+  }
+
+  @Test
+  void a_game_runs_with_the_scheduler_version_of_its_runtime() {
+    ProgramSource echo = game("echo").program;
+    var marking =
+        new ProgramSource() {
+          @Override
+          public Function<Guest.World, Guest> starter(List<String> arguments) {
+            return echo.starter(arguments);
+          }
+
+          @Override
+          public OptionalLong schedulerVersion() {
+            return OptionalLong.of(SchedulerVersion.NON_BLOCKING_STDIN);
+          }
+        };
+    var game = new Game(marking, TestOptions.defaults("echo", 3), List.of());
+
+    ask(game, "n0");
+
+    assertThat(game.after(choices).plan().toDecisions().schedulerVersion())
+        .isEqualTo(SchedulerVersion.NON_BLOCKING_STDIN);
   }
 
   /** Sends the first request that the page offers, which is a write. */

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -98,6 +99,7 @@ public final class LockstepProgram implements ProgramSource {
    */
   private static final int SALTS = 5;
 
+  private static final long SCHEDULER_VERSION = SchedulerVersion.NON_BLOCKING_STDIN;
   private static final int FIRST_PROCESS = 100;
   private static final int NEWEST_PYTHON_MINOR = 20;
 
@@ -186,6 +188,11 @@ public final class LockstepProgram implements ProgramSource {
         && interpreters.values().stream().anyMatch(NodeServer::hasMkstemp);
   }
 
+  @Override
+  public OptionalLong schedulerVersion() {
+    return OptionalLong.of(SCHEDULER_VERSION);
+  }
+
   /** Returns the interpreter for a node. Nodes with adjacent numbers get different hash seeds. */
   private NodeServer interpreter(List<String> arguments, int number) {
     int salt = launch.executableName().startsWith("node") ? 0 : number % SALTS;
@@ -255,13 +262,13 @@ public final class LockstepProgram implements ProgramSource {
   private final class Run implements ProgramSource {
     private int started;
     private int firstSalt;
-    private LockstepGuest.Machine machine = machineOf(SchedulerVersion.LATEST);
+    private LockstepGuest.Machine machine = machineOf(SCHEDULER_VERSION);
 
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
-        machine = machineOf(decisions.schedulerVersion(SchedulerVersion.LATEST));
+        machine = machineOf(decisions.schedulerVersion(SCHEDULER_VERSION));
         return nodes.create(output, chance, decisions);
       };
     }

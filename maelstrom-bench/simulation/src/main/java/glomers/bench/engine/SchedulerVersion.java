@@ -27,8 +27,5 @@ public final class SchedulerVersion {
   /** Keeps STDIN non-blocking if a Python node has made it so before its first read. */
   public static final long NON_BLOCKING_STDIN = 6;
 
-  /** The version with which a plan behaves like a new run, on every runtime. */
-  public static final long LATEST = NON_BLOCKING_STDIN;
-
   private SchedulerVersion() {}
 }

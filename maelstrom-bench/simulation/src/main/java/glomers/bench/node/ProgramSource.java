@@ -113,8 +113,8 @@ public interface ProgramSource {
   }
 
   /**
-   * Returns the scheduler version that marks this runtime's plans. It is empty unless the same
-   * program can also run on another runtime, where the plans would replay differently.
+   * Returns the scheduler version that marks this runtime's new plans. It is empty if the runtime
+   * leaves its plans unmarked.
    */
   default OptionalLong schedulerVersion() {
     return OptionalLong.empty();

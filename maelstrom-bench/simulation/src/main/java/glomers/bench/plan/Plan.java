@@ -184,14 +184,13 @@ public record Plan(
     return withDecisions(changed);
   }
 
-  /** Returns a copy that records the program's {@link ProgramSource#schedulerVersion}. */
+  /**
+   * Returns a copy with the program's {@link ProgramSource#schedulerVersion}, which therefore
+   * behaves like a new run.
+   */
   public Plan markedFor(ProgramSource program) {
     OptionalLong version = program.schedulerVersion();
-    return version.isEmpty() ? this : withSchedulerVersion(version.getAsLong());
-  }
-
-  public Plan withSchedulerVersion(long version) {
-    return deciding(all -> all.put(SCHEDULER, version));
+    return version.isEmpty() ? this : deciding(all -> all.put(SCHEDULER, version.getAsLong()));
   }
 
   /** Returns whether the plan was recorded with the given version of the scheduler. */

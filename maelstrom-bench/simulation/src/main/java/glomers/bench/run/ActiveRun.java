@@ -403,7 +403,8 @@ public final class ActiveRun {
 
   /** Returns all decisions of the run as a plan. */
   private Plan plan() {
-    return new Plan(
+    var plan =
+        new Plan(
             spec.program().clock(),
             options,
             spec.arguments(),
@@ -412,8 +413,8 @@ public final class ActiveRun {
             nemesis.spans(),
             new TreeMap<>(decided),
             endNanos,
-            ending())
-        .markedFor(spec.program());
+            ending());
+    return spec.plan().isPresent() ? plan : plan.markedFor(spec.program());
   }
 
   private Plan.Ending ending() {

@@ -75,7 +75,7 @@ public record Probe(OptionalDouble timeoutSeconds, boolean syncsDisk) {
             false);
     Watcher watcher = new Watcher();
     try {
-      RunSpec.of(plan, program).run(watcher);
+      RunSpec.of(plan.markedFor(program), program).run(watcher);
     } catch (Guest.Unsupported _) {
       return NONE;
     }

@@ -7,7 +7,6 @@ import glomers.bench.cli.output.RunFiles;
 import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
-import glomers.bench.engine.SchedulerVersion;
 import glomers.bench.network.Latency;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
@@ -201,9 +200,8 @@ final class Regressions {
   }
 
   /**
-   * Gives a plan this check's nodes, rules, scheduler and final phase. An earlier scheduler may
-   * itself have caused the failure. Like a quick run, a truncated plan gives the nodes as much time
-   * to start and to converge as the scenario does.
+   * Gives a plan this check's nodes, rules and final phase. Like a quick run, a truncated plan
+   * gives the nodes as much time to start and to converge as the scenario does.
    */
   private Plan completed(Plan plan, boolean isOfSearch) {
     TestOptions options = plan.options();
@@ -215,7 +213,6 @@ final class Regressions {
     TestOptions.Demands demands = isOfSearch ? options.demands() : scenario().demands();
     RuleSet rules = given.get(Setting.RULES).orElse(isOfSearch ? RuleSet.ALL : RuleSet.MAELSTROM);
     return plan.withOptions(inOwnCluster(options).withDemands(demands).withRules(rules))
-        .withSchedulerVersion(SchedulerVersion.LATEST)
         .withFinalPhase();
   }
 
@@ -227,6 +224,8 @@ final class Regressions {
    */
   Optional<CombinedResult> replay(
       ProgramSource source, boolean isSearch, Function<Series, CombinedResult> runner) {
+    // The scheduler of an earlier release may itself have caused a failure.
+    failures.replaceAll((_, all) -> all.stream().map(plan -> plan.markedFor(source)).toList());
     List<Plan> plans = new ArrayList<>();
     for (SavedFailure saved : failures.keySet()) {
       for (Plan plan : failures.get(saved)) {
