@@ -39,6 +39,14 @@ final class Storm {
   /** A busy node may take this long to process a reply that was delivered to it. */
   private static final long MAX_BACKLOG_NANOS = 2_000_000_000;
 
+  /**
+   * A loop in a chain of messages.
+   *
+   * @param approach the messages that led to the first lap
+   * @param lap a typical lap, from a message up to its recurrence
+   */
+  private record Loop(List<Message> approach, List<Message> lap) {}
+
   private Storm() {}
 
   private static boolean isChatty(RecordQueries run) {
@@ -76,7 +84,7 @@ final class Storm {
             sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
         .map(last -> chainTo(last, run))
         .filter(chain -> chain.size() >= MIN_CHAIN)
-        .flatMap(chain -> lap(chain, run).map(lap -> describe(lap, chain, run)).stream())
+        .flatMap(chain -> loopOf(chain, run).map(loop -> describe(loop, chain, run)).stream())
         .findFirst();
   }
 
@@ -98,11 +106,10 @@ final class Storm {
   }
 
   /**
-   * Returns a typical lap of the loop in which a chain ends, from a message up to its recurrence.
-   * Unless the run was aborted, the payload must keep recurring too, because a long conversation
-   * can also make progress.
+   * Returns the loop in which a chain ends. Unless the run was aborted, the payload must keep
+   * recurring too, because a long conversation can also make progress.
    */
-  private static Optional<List<Message>> lap(List<Message> chain, RecordQueries run) {
+  private static Optional<Loop> loopOf(List<Message> chain, RecordQueries run) {
     Map<String, Long> counts =
         chain.stream().collect(groupingBy(Storm::linkAndPayload, counting()));
     boolean recurs =
@@ -127,7 +134,8 @@ final class Storm {
             IntStream.range(previous, last)
                 .map(index -> kinds.indexOf(kinds.get(index)))
                 .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index));
-    return Optional.of(typicalLap(chain, kinds, kinds.get(first)));
+    return Optional.of(
+        new Loop(chain.subList(0, first), typicalLap(chain, kinds, kinds.get(first))));
   }
 
   /**
@@ -186,7 +194,8 @@ final class Storm {
         .orElseThrow();
   }
 
-  private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
+  private static Explanation describe(Loop loop, List<Message> chain, RecordQueries run) {
+    List<Message> lap = loop.lap();
     int index = mostRelevant(lap, IntStream.range(0, lap.size() - 1));
     Message named = lap.get(index);
     String sentence =
@@ -197,13 +206,12 @@ final class Storm {
             count(lap.size() - 1, "message"),
             run.record().isRunaway() ? "at least " : "",
             chain.size());
-    List<Message> before = chain.subList(0, chain.indexOf(lap.getFirst()));
     List<Event> events =
         Stream.of(
                 Stream.of(named),
                 lap.stream().limit(lap.size() - 1),
-                before.stream().limit(1),
-                before.reversed().stream().limit(2))
+                loop.approach().stream().limit(1),
+                loop.approach().reversed().stream().limit(2))
             .flatMap(some -> some)
             // A trace shows the reply of a service in the line of its request.
             .map(one -> one.request().filter(Message::isToService).orElse(one))

@@ -155,6 +155,19 @@ final class StormTest {
   }
 
   @Test
+  void the_trace_shows_what_started_a_loop_whose_first_lap_is_not_typical() {
+    List<String> start = List.of("gossip", "gossip_ok", "rejected", "error", "retry");
+    for (int hop = 0; hop < 40; hop++) {
+      String type = hop < start.size() ? start.get(hop) : "error";
+      String ids = "'msg_id':" + hop + (hop == 0 ? "" : ",'in_reply_to':" + (hop - 1));
+      sent("n" + hop % 2, "n" + (hop + 1) % 2, Fate.DELIVERED, "'type':'" + type + "'," + ids);
+    }
+
+    assertThat(scenes.screen())
+        .containsSubsequence("After a lap of 2 messages", "gossip_ok", "rejected", "begins again");
+  }
+
+  @Test
   void a_loop_of_replies_says_that_a_reply_is_answered() {
     for (int hop = 0; hop < 40; hop++) {
       String ids = "'msg_id':" + hop + (hop == 0 ? "" : ",'in_reply_to':" + (hop - 1));
