@@ -10,6 +10,7 @@ import glomers.bench.fixture.TestResult;
 import glomers.bench.launch.NamedPrograms;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.program.HostTools;
@@ -101,6 +102,7 @@ final class GoLockstepTest {
     String options = IDS + "--node-count 1 --concurrency 4 --rate 300 --seed 1";
     Shrunk shrunk = TestResult.ofSeeds(8, NamedPrograms.simulated(source), options, race).shrink();
     assertThat(String.join("\n", shrunk.text())).contains(finding, "preempted at " + file + ":");
+    assertThat(LockstepGoProgram.hasRecorded(shrunk.plan())).isTrue();
     assertThat(TestResult.replay(shrunk.plan(), NamedPrograms.simulated(source)).text())
         .contains(finding);
   }

@@ -276,13 +276,15 @@ final class Simplifications {
       return List.of();
     }
     Plan together = plan.withOperations(plan.operations().stream().map(one -> one.at(0)).toList());
-    return points.stream()
-        .map(kept ->
-            together.deciding(all ->
-                all.keySet()
-                    .removeIf(name ->
-                        !name.subject().equals(kept.subject()) || name.number() != kept.number())))
-        .toList();
+    return points.stream().map(kept -> together.withOnly(decisionsAt(kept, plan))).toList();
+  }
+
+  /** Returns the decisions about one preemption point, such as the length of its pause. */
+  private static Set<DecisionName> decisionsAt(DecisionName point, Plan plan) {
+    Set<DecisionName> names = new HashSet<>(plan.decisions().keySet());
+    names.removeIf(
+        name -> !name.subject().equals(point.subject()) || name.number() != point.number());
+    return names;
   }
 
   /** Returns a plan in which each killed node loses only its latest unsynced record. */

@@ -225,7 +225,10 @@ final class Regressions {
   Optional<CombinedResult> replay(
       ProgramSource source, boolean isSearch, Function<Series, CombinedResult> runner) {
     // The scheduler of an earlier release may itself have caused a failure.
-    failures.replaceAll((_, all) -> all.stream().map(plan -> plan.markedFor(source)).toList());
+    failures.replaceAll((saved, all) ->
+        isSearch == isOfSearch(saved)
+            ? all.stream().map(plan -> plan.markedFor(source)).toList()
+            : all);
     List<Plan> plans = new ArrayList<>();
     for (SavedFailure saved : failures.keySet()) {
       for (Plan plan : failures.get(saved)) {
