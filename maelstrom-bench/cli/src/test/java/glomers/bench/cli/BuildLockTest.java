@@ -69,7 +69,8 @@ final class BuildLockTest {
 
   @AfterEach
   void noTwoBuildsHaveOverlapped() throws IOException {
-    started.forEach(BuildLockTest::killWithDescendants);
+    // A waiting build would start, and write files, as soon as an earlier one is killed.
+    started.reversed().forEach(BuildLockTest::killWithDescendants);
     deletePipesOfKilledBuilds();
     assertThat(clone.root().resolve("overlap")).doesNotExist();
   }
