@@ -35,6 +35,20 @@ final class ReleasedScriptsTest {
     return hash.group(1);
   }
 
+  private static boolean hasMkstemp() throws IOException, InterruptedException {
+    String node = HostTools.assumeInstalled("node").toString();
+    Process probe =
+        new ProcessBuilder(node, "--eval", "process.exit('mkstemp' in fs ? 0 : 1)").start();
+    return probe.waitFor() == 0;
+  }
+
+  private BenchCli check(String command, String script, String... options) {
+    return BenchCli.run(
+        "%s %s -C %s --store %s"
+            .formatted(command, project.resolve(script), project, project.resolve("store")),
+        options);
+  }
+
   @Test
   void a_plan_keeps_the_blocking_stdin_with_which_it_was_recorded() {
     HostTools.assumeInstalled("python3");
@@ -46,27 +60,35 @@ final class ReleasedScriptsTest {
   void a_saved_failure_that_an_earlier_scheduler_caused_does_not_fail_a_check() {
     HostTools.assumeInstalled("python3");
 
-    BenchCli check =
-        BenchCli.run(
-            "1 %s -C %s --store %s"
-                .formatted(project.resolve("polling.py"), project, project.resolve("store")));
-
-    assertThat(check.out()).contains("last failures 1 of 1 valid", "\nVALID");
+    assertThat(check("1", "polling.py").out()).contains("last failures 1 of 1 valid", "\nVALID");
   }
 
   @Test
   @EnabledIfTracingWorks
   void a_plan_is_traced_exactly_if_the_release_could_only_trace_this_node_js()
       throws IOException, InterruptedException {
-    String node = HostTools.assumeInstalled("node").toString();
-    Process probe =
-        new ProcessBuilder(node, "--eval", "process.exit('mkstemp' in fs ? 0 : 1)").start();
-    boolean hasMkstemp = probe.waitFor() == 0;
+    boolean hasMkstemp = hasMkstemp();
 
     // The plan has no decisions, but the node's random numbers differ between the two runtimes.
     String hash = hashOfReplay("random-traced.json", "random.js");
     String tracedHash = hashOfReplay("random-traced.json", "random.js", "--trace");
 
     assertThat(hash.equals(tracedHash)).isEqualTo(hasMkstemp);
+  }
+
+  @Test
+  @EnabledIfTracingWorks
+  void a_check_traces_a_saved_failure_that_the_release_could_only_trace()
+      throws IOException, InterruptedException {
+    boolean hasMkstemp = hasMkstemp();
+    String command = "2 --time-limit 1 --rate 10 --no-shrink";
+    String failure = "fails in the replay of an earlier failure";
+
+    // Two nodes draw the same prefix only under tracing, where the numbers depend on Node.js too.
+    String plain = check(command, "prefix.js").out();
+    String traced = check(command, "prefix.js", "--trace").out();
+
+    assertThat(plain).containsAnyOf(failure, "last failures 1 of 1 valid");
+    assertThat(plain.contains(failure)).as(plain).isEqualTo(hasMkstemp && traced.contains(failure));
   }
 }

@@ -184,7 +184,8 @@ public final class LockstepProgram implements ProgramSource {
    * with {@code mkstemp} marks its plans, and all earlier releases traced that interpreter.
    */
   public boolean needsTracingFor(Plan plan) {
-    return plan.toDecisions().schedulerVersion() < SchedulerVersion.SLOW_SPINNING
+    return plan.clock() == clock()
+        && plan.toDecisions().schedulerVersion() < SchedulerVersion.SLOW_SPINNING
         && interpreters.values().stream().anyMatch(NodeServer::hasMkstemp);
   }
 

@@ -12,7 +12,6 @@ import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
-import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Builder;
@@ -74,10 +73,13 @@ final class SolutionCheck {
   /** Starts the program, and returns a result if one of its saved failures still fails. */
   private Optional<CombinedResult> replayFailures(
       Solution solution, CheckProgress progress, boolean isSearch) {
-    ProgramSource program = solution.runtimes().start();
+    solution.runtimes().start();
     return solution
         .regressions()
-        .replay(program, isSearch, replays -> perform(List.of(replays), solution, progress));
+        .replay(
+            solution.runtimes()::programFor,
+            isSearch,
+            replays -> perform(List.of(replays), solution, progress));
   }
 
   /** Performs the stages in order, and stops at the first run that does not pass. */
