@@ -42,7 +42,8 @@ public final class KafkaChecker implements Checker {
 
   /**
    * Jepsen's checker builds a vector for each key that is as long as the key's highest offset.
-   * Vectors of this total length take about a gigabyte.
+   * Vectors of about this total length exhaust a heap of 2 GB, which is Java's default on a machine
+   * with 8 GB.
    */
   private static final double MAX_TOTAL_LENGTH = 200e6;
 
