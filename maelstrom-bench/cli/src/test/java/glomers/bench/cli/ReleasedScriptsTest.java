@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.HostTools;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays plans that 0407a7a8 stored for scripts which the bench now simulates differently. */
 @Tag("integration")
@@ -90,5 +93,24 @@ final class ReleasedScriptsTest {
 
     assertThat(plain).containsAnyOf(failure, "last failures 1 of 1 valid");
     assertThat(plain.contains(failure)).as(plain).isEqualTo(hasMkstemp && traced.contains(failure));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"let count = 0;", "const reply ="})
+  void a_fixed_script_passes_although_tracing_refuses_it(String statement) throws IOException {
+    HostTools.assumeInstalled("node");
+    Path script = project.resolve("prefix.js");
+    String watch = "try { require('fs').watch(__filename).unref(); } catch {}\n";
+    Files.writeString(
+        script,
+        Files.readString(script)
+            .replace("${prefix}", "${dest}")
+            .replace(statement, watch + statement));
+
+    BenchCli check = check("2 --time-limit 1 --rate 10", "prefix.js");
+
+    assertThat(check.out())
+        .contains("last failures 1 of 1 valid", "\nVALID")
+        .doesNotContain("traces");
   }
 }

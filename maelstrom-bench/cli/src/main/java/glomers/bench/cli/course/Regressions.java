@@ -216,36 +216,46 @@ final class Regressions {
         .withFinalPhase();
   }
 
+  /** Returns the plans that {@link #replay} considers. */
+  Stream<Plan> plans(boolean isSearch) {
+    return failures.keySet().stream()
+        .filter(saved -> isSearch == isOfSearch(saved))
+        .flatMap(saved -> failures.get(saved).stream());
+  }
+
   /**
    * Replays the failures that count, and returns the result if one of them still fails. A replay
    * without a verdict leaves the decision to the rest of the check.
    *
-   * @param programs returns the program that replays a plan
    * @param isSearch whether to replay the failures of the search, which may have its own runtime
    */
   Optional<CombinedResult> replay(
-      Function<Plan, ProgramSource> programs,
-      boolean isSearch,
-      Function<Series, CombinedResult> runner) {
+      ProgramSource source, boolean isSearch, Function<Series, CombinedResult> runner) {
     // The scheduler of an earlier release may itself have caused a failure.
     failures.replaceAll((saved, all) ->
         isSearch == isOfSearch(saved)
-            ? all.stream().map(plan -> plan.markedFor(programs.apply(plan))).toList()
+            ? all.stream().map(plan -> plan.markedFor(source)).toList()
             : all);
-    List<RunSpec> runs = new ArrayList<>();
+    List<Plan> plans = new ArrayList<>();
     for (SavedFailure saved : failures.keySet()) {
       for (Plan plan : failures.get(saved)) {
-        if (isSearch == isOfSearch(saved) && plan.clock() == programs.apply(plan).clock()) {
-          runs.add(RunSpec.of(plan, programs.apply(plan)));
+        if (isSearch == isOfSearch(saved) && plan.clock() == source.clock()) {
+          plans.add(plan);
           replayed.add(saved);
         }
       }
     }
-    if (runs.isEmpty()) {
+    if (plans.isEmpty()) {
       return Optional.empty();
     }
     CombinedResult result =
-        runner.apply(new Series("last failures", runs.size(), runs::get, Limits.NONE, true));
+        runner.apply(
+            new Series(
+                "last failures",
+                plans.size(),
+                index -> RunSpec.of(plans.get(index), source),
+                Limits.NONE,
+                true));
     return Optional.of(result).filter(_ -> result.validity().isFailure());
   }
 

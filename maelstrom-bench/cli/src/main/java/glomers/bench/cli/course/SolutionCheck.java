@@ -12,12 +12,14 @@ import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
+import glomers.bench.project.Runtimes;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Policy;
@@ -64,22 +66,36 @@ final class SolutionCheck {
    * combines the runs into the verdict.
    */
   private CheckOutcome check(Solution solution, CheckProgress progress) {
-    CombinedResult result =
-        replayFailures(solution, progress, false)
-            .orElseGet(() -> perform(solution.stages(!command.noQuick), solution, progress));
-    return progress.outcomeOf(result);
+    return replayFailures(solution, progress, false)
+        .orElseGet(() ->
+            progress.outcomeOf(perform(solution.stages(!command.noQuick), solution, progress)));
   }
 
-  /** Starts the program, and returns a result if one of its saved failures still fails. */
-  private Optional<CombinedResult> replayFailures(
+  /** Starts the program, and returns an outcome if one of its saved failures still fails. */
+  private Optional<CheckOutcome> replayFailures(
       Solution solution, CheckProgress progress, boolean isSearch) {
-    solution.runtimes().start();
-    return solution
-        .regressions()
-        .replay(
-            solution.runtimes()::programFor,
-            isSearch,
-            replays -> perform(List.of(replays), solution, progress));
+    ProgramSource program = solution.runtimes().start();
+    boolean needsTracing =
+        solution
+            .regressions()
+            .plans(isSearch)
+            .anyMatch(plan -> Runtimes.needsTracing(program, plan));
+    Optional<CheckOutcome> traced =
+        needsTracing ? replayTraced(solution.traced(), isSearch) : Optional.empty();
+    return traced.or(() ->
+        solution
+            .regressions()
+            .replay(program, isSearch, replays -> perform(List.of(replays), solution, progress))
+            .map(progress::outcomeOf));
+  }
+
+  /** Replays a script's failures with tracing. A refusal leaves the decision to lockstep. */
+  private Optional<CheckOutcome> replayTraced(Solution traced, boolean isSearch) {
+    try {
+      return replayFailures(traced, new CheckProgress(traced, terminal, false), isSearch);
+    } catch (Guest.Unsupported | LaunchException _) {
+      return Optional.empty();
+    }
   }
 
   /** Performs the stages in order, and stops at the first run that does not pass. */
@@ -159,14 +175,12 @@ final class SolutionCheck {
             "Searching with %s, by %s rules",
             challenge.searchSummary(), isStrict ? "our stricter" : "Maelstrom's"));
     var progress = new CheckProgress(solution, terminal, true);
-    if (replayFailures(solution, progress, true).orElse(null) instanceof CombinedResult result) {
-      terminal.println(
-          result.validity().word(terminal.hasColor())
-              + "  "
-              + progress.outcomeOf(result).headline());
+    if (replayFailures(solution, progress, true).orElse(null) instanceof CheckOutcome outcome) {
+      CombinedResult result = outcome.result();
+      terminal.println(result.validity().word(terminal.hasColor()) + "  " + outcome.headline());
       CombinedResult.Failure failure = result.failures().getFirst();
       List<String> origin = solution.regressions().originOf(failure).stream().toList();
-      solution.output(terminal).explain(failure, () -> origin, _ -> {});
+      outcome.solution().output(terminal).explain(failure, () -> origin, _ -> {});
       return result.validity();
     }
     solution.regressions().afterPass(solution.tested());

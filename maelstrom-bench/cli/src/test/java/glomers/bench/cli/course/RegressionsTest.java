@@ -236,7 +236,7 @@ final class RegressionsTest {
   private static Optional<String> failureOfReplay(Regressions regressions, ProgramSource node) {
     return regressions
         .replay(
-            _ -> node,
+            node,
             false,
             replays -> Runner.run(List.of(replays), Runs.UNTIMED_CHECK, Runner.Listener.NONE))
         .map(result -> result.failures().getFirst().summary().reason());
