@@ -140,6 +140,16 @@ public record Challenge(
   private static final int UNEVEN_TRANSACTION_SEEDS = 2;
 
   /**
+   * Reorders the messages that replicate consecutive offsets, which exposes a poll that skips an
+   * offset whose copy is still in transit. The run delays no requests to services, because a node
+   * that holds a lock during such a request stalls its other handlers, which hides the bug.
+   */
+  private static final Settings UNEVEN_REPLICATION =
+      UNEVEN_LATENCY.without(SERVICE_DELAY).with(RATE, 400).with(LATENCY, 2);
+
+  private static final int UNEVEN_REPLICATION_SEEDS = 3;
+
+  /**
    * Fills a few keys so slowly that a commit gets the time and the requests that it may need to
    * reach every node. That exposes nodes which forget commits. The logs are no longer than the
    * scenario's, because a node may return one message per poll.
@@ -233,6 +243,8 @@ public record Challenge(
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
       if (hasPeers) {
+        runs.addAll(
+            Collections.nCopies(UNEVEN_REPLICATION_SEEDS, shortened(given, UNEVEN_REPLICATION)));
         runs.add(shortened(given, OLD_COMMITS));
       }
     }
