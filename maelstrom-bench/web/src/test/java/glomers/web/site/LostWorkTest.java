@@ -59,6 +59,13 @@ final class LostWorkTest {
     return program();
   }
 
+  /** Waits for a stored list in any order, because either of two tabs may merge it last. */
+  private void awaitStoredEntries(String name, String sortedEntries) throws InterruptedException {
+    site.awaitTrue(
+        "localStorage.getItem('glomers %s')?.split(' ').toSorted().join() === '%s'"
+            .formatted(name, sortedEntries));
+  }
+
   @Test
   void two_tabs_show_the_same_program_and_keep_what_each_typed() throws Exception {
     type("// first tab");
@@ -297,7 +304,8 @@ final class LostWorkTest {
     site.run(
         "workspace.save('1', '// other'), workspace.markReached(['5a']), workspace.markPassed(['5a'])");
     site.browser.switchTo(first);
-    site.awaitTrue("localStorage.getItem('glomers challenges') === '5a 1'");
+    awaitStoredEntries("reached", "1,2,5a");
+    awaitStoredEntries("challenges", "1,5a");
 
     site.open("tutorial.html#1");
     assertThat(site.run("workspace.reached.toSorted().join()")).isEqualTo("1,2,5a");
