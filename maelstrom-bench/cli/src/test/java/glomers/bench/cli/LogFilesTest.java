@@ -44,7 +44,7 @@ final class LogFilesTest {
         BenchCli.inOwnJvm(
             directory,
             environment,
-            "test -w echo --bin Logging.java --node-count 25 --time-limit 2 --simulate --runs 8 --no-store");
+            "test -w echo --bin Logging.java --node-count 25 --time-limit 2 --simulate --seed 1 --runs 8 --no-store");
 
     assertThat(bench.status()).as(bench.out() + bench.err()).isZero();
     assertThat(directory).isDirectoryNotContaining("glob:**.lck");
