@@ -59,7 +59,13 @@ final class LostWorkTest {
     return program();
   }
 
-  /** Waits for a stored list in any order, because either of two tabs may merge it last. */
+  private List<String> earlierVersions(String screen) {
+    return site.run("workspace.versions(%s).map(({ text }) => text).join('\\n')", screen)
+        .lines()
+        .toList();
+  }
+
+  /** Waits for a stored list in any order, because the order of its entries has no meaning. */
   private void awaitStoredEntries(String name, String sortedEntries) throws InterruptedException {
     site.awaitTrue(
         "localStorage.getItem('glomers %s')?.split(' ').toSorted().join() === '%s'"
@@ -313,6 +319,30 @@ final class LostWorkTest {
     assertThat(restoreLatestVersion()).isEqualTo("// mine");
   }
 
+  @Test
+  void an_import_in_a_new_tab_after_a_clearing_is_complete_and_keeps_the_first_tabs_programs()
+      throws Exception {
+    List<String> screens = List.of("1", "2", "3a", "3b", "3c", "4", "5a", "5b");
+    screens.forEach(id -> site.run("workspace.save(%s, '// imported')", id));
+    String export = site.run("workspace.export()");
+    screens.forEach(id -> site.run("workspace.save(%s, '// mine')", id));
+    site.open("tutorial.html#1");
+    screens.forEach(id -> site.run("openScreen(screenAt(%s))", id));
+    site.run("localStorage.clear()");
+
+    String first = site.browser.openTab();
+    site.open("tutorial.html#1");
+    site.run(CHOOSE_FILE, "import", "work.json", export, "1");
+    site.browser.switchTo(first);
+    site.awaitTrue("editor.getValue() === '// imported'"); // the last screen of the import
+
+    site.open("tutorial.html#1");
+    for (String id : screens) {
+      assertThat(site.run("workspace.program(%s)", id)).as(id).isEqualTo("// imported");
+      assertThat(earlierVersions(id)).as(id).containsExactly("// mine");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 20})
   void a_tab_that_is_opened_after_a_clearing_adds_to_the_earlier_versions(int count)
@@ -330,12 +360,11 @@ final class LostWorkTest {
     site.browser.switchTo(first);
     site.awaitTrue("workspace.versions('1')[0].text === '// 0'");
     List<String> kept = IntStream.rangeClosed(0, count).limit(20).mapToObj(i -> "// " + i).toList();
-    String texts = "workspace.versions('1').map(({ text }) => text).join()";
-    assertThat(site.run(texts).split(",")).containsExactlyElementsOf(kept);
+    assertThat(earlierVersions("1")).containsExactlyElementsOf(kept);
 
     site.awaitTrue("localStorage.getItem('glomers versions 1').includes('// 1')");
     site.open("tutorial.html#1");
-    assertThat(site.run(texts).split(",")).containsExactlyElementsOf(kept);
+    assertThat(earlierVersions("1")).containsExactlyElementsOf(kept);
   }
 
   @Test
