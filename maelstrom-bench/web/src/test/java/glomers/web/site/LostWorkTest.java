@@ -320,6 +320,24 @@ final class LostWorkTest {
   }
 
   @Test
+  void a_tab_that_is_opened_after_a_clearing_destroys_no_program_that_the_first_tab_has_only_read()
+      throws Exception {
+    site.run("workspace.save('2', '// mine')");
+    site.open("tutorial.html#1");
+    assertThat(site.run("workspace.export()")).contains("// mine");
+    site.run("localStorage.clear()");
+
+    String first = site.browser.openTab();
+    site.open("tutorial.html#2");
+    type("// other");
+    site.run("workspace.save('1', '// last write')");
+    site.browser.switchTo(first);
+    site.awaitTrue("editor.getValue() === '// last write'");
+
+    assertThat(earlierVersions("2")).containsExactly("// mine");
+  }
+
+  @Test
   void an_import_in_a_new_tab_after_a_clearing_is_complete_and_keeps_the_first_tabs_programs()
       throws Exception {
     List<String> screens = List.of("1", "2", "3a", "3b", "3c", "4", "5a", "5b");
