@@ -2,6 +2,7 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -335,6 +336,27 @@ final class LostWorkTest {
     site.awaitTrue("editor.getValue() === '// last write'");
 
     assertThat(earlierVersions("2")).containsExactly("// mine");
+  }
+
+  @Test
+  void a_program_that_another_tab_wrote_is_kept_if_it_is_replaced_after_a_clearing()
+      throws Exception {
+    String first = site.browser.openTab();
+    site.open("tutorial.html#1");
+    site.run("workspace.save('5a', '// mine'), workspace.save('1', '// received')");
+    Page second = site.browser.page();
+    site.browser.switchTo(first);
+    site.awaitTrue("editor.getValue() === '// received'");
+    second.close();
+    site.run("localStorage.clear()");
+
+    site.browser.openTab();
+    site.open("tutorial.html#1");
+    site.run("workspace.save('5a', '// other'), workspace.save('1', '// last write')");
+    site.browser.switchTo(first);
+    site.awaitTrue("editor.getValue() === '// last write'");
+
+    assertThat(earlierVersions("5a")).containsExactly("// mine");
   }
 
   @Test
