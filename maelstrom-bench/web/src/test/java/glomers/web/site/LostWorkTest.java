@@ -302,8 +302,10 @@ final class LostWorkTest {
   @Test
   void a_tab_that_is_opened_after_a_clearing_destroys_no_work_of_the_first_tab() throws Exception {
     type("// mine");
+    site.run("workspace.save('2', '// IDs')");
     site.run("workspace.markReached(['1', '2']), workspace.markPassed(['1'])");
-    site.open("tutorial.html#1");
+    site.open("tutorial.html#2");
+    site.run("openScreen(screenAt('1'))");
     site.run("localStorage.clear()");
 
     String first = site.browser.openTab();
@@ -317,6 +319,7 @@ final class LostWorkTest {
     site.open("tutorial.html#1");
     assertThat(site.run("workspace.reached.toSorted().join()")).isEqualTo("1,2,5a");
     assertThat(site.run("workspace.passed.toSorted().join()")).isEqualTo("1,5a");
+    assertThat(site.run("workspace.program('2')")).isEqualTo("// IDs");
     assertThat(restoreLatestVersion()).isEqualTo("// mine");
   }
 
