@@ -424,6 +424,25 @@ final class LostWorkTest {
     assertThat(site.run("workspace.versions('1')[0].text")).isEqualTo("// newest");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 20})
+  void a_reset_drops_only_the_oldest_version_although_some_are_dated_in_the_future(int future)
+      throws Exception {
+    site.run(
+        """
+        localStorage.setItem('glomers versions 1', JSON.stringify(Array.from({ length: 20 }, (_, index) =>
+            ({ text: `// ${index + 1}`, reason: '', millis: Date.now() + (index < Number(%s) ? 1e9 : -1e9) - index }))))
+        """,
+        String.valueOf(future));
+    type("// 0");
+
+    site.click("Start from our code");
+
+    site.open("tutorial.html#1");
+    assertThat(earlierVersions("1"))
+        .containsExactlyElementsOf(IntStream.range(0, 20).mapToObj(i -> "// " + i).toList());
+  }
+
   @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
