@@ -410,9 +410,10 @@ final class LostWorkTest {
     assertThat(earlierVersions("1")).containsExactlyElementsOf(kept);
   }
 
-  @Test
-  void older_versions_that_another_tab_stores_do_not_displace_the_newest() throws Exception {
-    type("// newest");
+  @ParameterizedTest
+  @ValueSource(strings = {"// newest", "// 7"})
+  void older_versions_that_another_tab_stores_do_not_displace_the_newest(String newest) {
+    type(newest);
     site.click("Start from our code");
 
     site.run(
@@ -421,7 +422,7 @@ final class LostWorkTest {
             Array.from({ length: 20 }, (_, age) => ({ text: `// ${age}`, reason: '', millis: 20 - age }))))
         """);
 
-    assertThat(site.run("workspace.versions('1')[0].text")).isEqualTo("// newest");
+    assertThat(site.run("workspace.versions('1')[0].text")).isEqualTo(newest);
   }
 
   @ParameterizedTest
