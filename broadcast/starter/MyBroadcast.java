@@ -22,7 +22,6 @@
 //
 // A handler's argument has the content in body(), and the sender's name in src().
 // A message's fields may be numbers, strings, JsonNodes, records, lists, and maps with string keys.
-// context.call resends the same object, so give it a copy of a collection that you change later.
 //
 // One thread runs the node, so a handler must not wait for a reply: continue in
 // a callback instead. Once the node runs, System.out goes to its log.

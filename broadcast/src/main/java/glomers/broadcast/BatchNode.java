@@ -96,7 +96,7 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
   private void round() {
     queueByNeighbor.forEach((neighbor, queue) -> {
       while (!queue.isEmpty()) {
-        // The course's values always fit into one message, so List.copyOf(queue) would do.
+        // The course's values always fit into one message, so new Batch(queue) would do.
         List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
         context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
         queue.subList(0, batch.size()).clear();

@@ -48,7 +48,8 @@ public record RetryPolicy(Duration first, Duration max, Duration giveUpAfter) {
     return isSingleAttempt() ? ceiling : ceiling / 2 + random.nextLong(ceiling / 2 + 1);
   }
 
-  private boolean isSingleAttempt() {
+  /** Returns whether the policy gives up before its first retry. */
+  public boolean isSingleAttempt() {
     return giveUpAfter.compareTo(first) <= 0;
   }
 }

@@ -1,11 +1,17 @@
 package glomers.core.runtime;
 
 import glomers.core.message.Body;
+import glomers.core.runtime.wire.EncodedBody;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Tracks the memory of the calls that wait for a peer's reply. Not thread-safe. */
+/**
+ * Tracks the memory of the calls that wait for a peer's reply. A request counts with the size of
+ * its values as objects, which is at least twice that of its snapshot, because a call's callback
+ * often holds those values as well. Not thread-safe.
+ */
 final class Backlog {
 
   /** The memory of a pending call and its timer, without the request's body. */
@@ -18,11 +24,17 @@ final class Backlog {
   }
 
   private final Map<Body, SharedBody> bodies = new IdentityHashMap<>();
+  private final Map<EncodedBody, EncodedBody> snapshots = new HashMap<>();
   private final ToLongFunction<Body> heapBytesOf;
   private long heapBytes;
 
   Backlog(ToLongFunction<Body> heapBytesOf) {
     this.heapBytesOf = heapBytesOf;
+  }
+
+  /** Returns an equal snapshot that a waiting call already holds, or else the given snapshot. */
+  EncodedBody share(EncodedBody snapshot) {
+    return snapshots.getOrDefault(snapshot, snapshot);
   }
 
   /** Adds a call, and measures its request in the form that is transmitted. */
@@ -31,6 +43,9 @@ final class Backlog {
     if (body.calls++ == 0) {
       body.heapBytes = heapBytesOf.applyAsLong(transmitted);
       heapBytes += body.heapBytes;
+      if (request instanceof EncodedBody snapshot) {
+        snapshots.put(snapshot, snapshot);
+      }
     }
     heapBytes += CALL_BYTES;
   }
@@ -38,6 +53,9 @@ final class Backlog {
   void remove(Body request) {
     if (--bodies.get(request).calls == 0) {
       heapBytes -= bodies.remove(request).heapBytes;
+      if (request instanceof EncodedBody snapshot) {
+        snapshots.remove(snapshot);
+      }
     }
     heapBytes -= CALL_BYTES;
   }

@@ -65,7 +65,7 @@ final class NodeContext implements Context {
     this.platform = platform;
     this.handlers = handlers;
     this.log = log;
-    this.calls = new PendingCalls(this, platform, handlers, log);
+    this.calls = new PendingCalls(this, platform, handlers, log, bodies);
   }
 
   @Override

@@ -8,6 +8,7 @@ import glomers.core.message.Reply;
 import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.Inbound;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,15 +34,22 @@ final class PendingCalls {
   private final Platform platform;
   private final HandlerRunner handlers;
   private final NodeLog log;
+  private final BodyFormat bodies;
   private final Backlog backlog;
   private final Map<Long, Call<?>> callsByMsgId = new HashMap<>();
   private long nextMsgId;
 
-  PendingCalls(NodeContext context, Platform platform, HandlerRunner handlers, NodeLog log) {
+  PendingCalls(
+      NodeContext context,
+      Platform platform,
+      HandlerRunner handlers,
+      NodeLog log,
+      BodyFormat bodies) {
     this.context = context;
     this.platform = platform;
     this.handlers = handlers;
     this.log = log;
+    this.bodies = bodies;
     this.backlog = new Backlog(context::heapBytes);
     this.nextMsgId = platform.random().nextLong(FIRST_MSG_ID_BOUND);
   }
@@ -61,10 +69,13 @@ final class PendingCalls {
       log.bug("a call to " + dest, new IllegalArgumentException(problem));
     }
     Body prepared = context.prepare(dest, request);
-    var call = new Call<>(dest, request, replyType, policy, onResult);
-    call.attempt(prepared); // if this throws, the call has not started
+    // The caller may change the request before a retry, for example by clearing a list in it.
+    Body sent = policy.isSingleAttempt() ? prepared : backlog.share(bodies.snapshot(prepared));
+    var call =
+        new Call<>(dest, policy.isSingleAttempt() ? request : sent, replyType, policy, onResult);
+    call.attempt(sent); // if this throws, the call has not started
     if (call.isToNode) {
-      backlog.add(request, prepared);
+      backlog.add(call.request, sent);
     }
     callsByMsgId.put(call.msgId, call);
   }
@@ -84,7 +95,10 @@ final class PendingCalls {
 
   private final class Call<T extends Body> {
     private final long msgId = nextMsgId++;
+
+    /** The snapshot that each retry sends. A call that is never retried holds the original. */
     private final Body request;
+
     private final String dest;
     private final boolean isToNode;
     private final Class<T> replyType;
@@ -123,7 +137,7 @@ final class PendingCalls {
 
     private void retry() {
       if (leftNanos() > 0) {
-        attempt(context.prepare(dest, request));
+        attempt(request);
       } else {
         finish(
             new CallResult.Failed<>(

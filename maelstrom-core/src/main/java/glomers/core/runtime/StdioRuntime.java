@@ -80,7 +80,7 @@ public final class StdioRuntime {
     this.input = new StdinReader(in, codec, this::fail);
     this.output = new StdoutWriter(out, codec);
     this.err = err;
-    this.gate = new StartupGate(clock, output::write);
+    this.gate = new StartupGate(clock, output::write, codec.bodies()::snapshot);
     this.host = new NodeHost(program, Options.parse(arguments), new RealPlatform());
   }
 

@@ -3,6 +3,7 @@ package glomers.core.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
 import glomers.core.message.EchoVerbs.Request;
@@ -12,6 +13,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.node.RetryPolicy;
 import glomers.core.runtime.wire.HostileLines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -105,6 +107,34 @@ class StdioRuntimeTest {
         .run();
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines().skip(1)).containsExactly(reply(1));
+  }
+
+  @JsonTypeName("batch")
+  record Batch(List<String> values) implements PeerMessage {}
+
+  @Test
+  void a_message_that_waits_for_the_cluster_to_start_carries_what_it_held_when_it_was_sent() {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            context -> {
+              List<String> queue = new ArrayList<>(List.of("a"));
+              RetryPolicy once = RetryPolicy.once(Duration.ofDays(1));
+              context.send("n0", new Batch(queue));
+              context.call("lin-kv", new Batch(queue), EchoOk.class, once, _ -> {});
+              queue.clear();
+              return request -> context.reply(request, new EchoOk(NullNode.getInstance()));
+            });
+    var in = new ByteArrayInputStream((INIT + echo(1)).getBytes(StandardCharsets.UTF_8));
+    var out = new ByteArrayOutputStream();
+
+    new StdioRuntime(program, List.of(), in, out, new PrintStream(OutputStream.nullOutputStream()))
+        .run();
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .filteredOn(line -> line.contains("batch"))
+        .hasSize(2)
+        .allMatch(line -> line.contains("\"values\":[\"a\"]"));
   }
 
   private static void afterTimers(Context context, int count, Runnable action) {

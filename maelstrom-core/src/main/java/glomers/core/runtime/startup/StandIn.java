@@ -94,7 +94,7 @@ final class StandIn {
 
     private void sendBatch() {
       if (!unsent.isEmpty()) {
-        var batch = new Batch(round++, List.copyOf(unsent));
+        var batch = new Batch(round++, unsent);
         context.peers().forEach(peer -> context.call(peer, batch, BatchOk.class, RETRIES, _ -> {}));
         unsent.clear();
       }

@@ -1,5 +1,6 @@
 package glomers.core.runtime.startup;
 
+import glomers.core.message.Body;
 import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.runtime.wire.Inbound;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps a node from sending to peers that have not started yet.
@@ -26,6 +28,7 @@ public final class StartupGate {
 
   private final LongSupplier clock;
   private final Consumer<Message<?>> network;
+  private final UnaryOperator<Body> snapshot;
   private final List<Message<?>> heldBack = new ArrayList<>();
   private final long startNanos;
   private long openAtNanos = Long.MAX_VALUE;
@@ -37,10 +40,13 @@ public final class StartupGate {
    *
    * @param clock a monotonic clock in nanoseconds
    * @param network receives the node's messages
+   * @param snapshot copies a body that is held back, because its sender may change the original
    */
-  public StartupGate(LongSupplier clock, Consumer<Message<?>> network) {
+  public StartupGate(
+      LongSupplier clock, Consumer<Message<?>> network, UnaryOperator<Body> snapshot) {
     this.clock = clock;
     this.network = network;
+    this.snapshot = snapshot;
     this.startNanos = clock.getAsLong();
   }
 
@@ -54,7 +60,9 @@ public final class StartupGate {
     if (isOpen || message.inReplyTo().isPresent()) {
       network.accept(message);
     } else {
-      heldBack.add(message);
+      Body body = snapshot.apply(message.body());
+      heldBack.add(
+          new Message<>(message.src(), message.dest(), body, message.msgId(), message.inReplyTo()));
     }
   }
 

@@ -4,9 +4,11 @@ import glomers.core.json.BodyCodec;
 import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Request;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -142,12 +144,45 @@ public final class BodyFormat {
     return databind(body.getClass()).encodeForNode(body, mayBeReadAsOtherType);
   }
 
-  /** Appends a body's fields to a JSON object that already has fields. */
-  public void writeKeysWithoutCodec(Body body, JsonGenerator json) {
-    byte[] object =
-        body instanceof EncodedBody encoded ? encoded.json : databind(body.getClass()).keysOf(body);
-    String keys = new String(object, 1, object.length - 2, StandardCharsets.UTF_8);
-    json.writeRaw(keys.isEmpty() ? "" : "," + keys);
+  /**
+   * Returns a body in the form in which it would be sent now, for sending it later.
+   *
+   * @throws MessageEncoder.TooLarge if the body could never be sent
+   */
+  public EncodedBody snapshot(Body body) {
+    return body instanceof EncodedBody encoded
+        ? encoded
+        : new EncodedBody(MessageTypes.nameOf(body), keysOf(body), List.of());
+  }
+
+  private byte[] keysOf(Body body) {
+    if (BodyCodecs.ofClassOf(body).isEmpty()) {
+      return databind(body.getClass()).keysOf(body);
+    }
+    var buffer = new MessageBuffer();
+    buffer.limitTo(MessageEncoder.MAX_MESSAGE_BYTES);
+    encode(body, buffer);
+    return buffer.toByteArray();
+  }
+
+  /**
+   * Appends a body's fields to a JSON object that already has fields.
+   *
+   * @param json a generator from {@link #generator}
+   */
+  void writeKeysWithoutCodec(Body body, JsonGenerator json) {
+    byte[] object = snapshot(body).json;
+    int length = object.length - "{}".length();
+    if (length == 0) {
+      return;
+    }
+    // A generator accepts raw JSON only as a string, which would copy a large body twice more.
+    json.writeRaw(',').flush();
+    try {
+      ((OutputStream) json.streamWriteOutputTarget()).write(object, 1, length);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Creates a parser with the limits that apply to messages between nodes. */

@@ -1,11 +1,13 @@
 package glomers.core.runtime.wire;
 
 import glomers.core.message.PeerMessage;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * A body that Databind has serialized for another node. The runtime checks, measures and sends
- * these bytes, because some values, such as streams, can be serialized only once.
+ * A body that has been serialized, so that later changes to its values do not affect it. The
+ * runtime checks, measures and sends these bytes, because some values, such as streams, can be
+ * serialized only once. Two instances are equal if they give the same JSON.
  */
 public final class EncodedBody implements PeerMessage {
   final String type;
@@ -26,5 +28,17 @@ public final class EncodedBody implements PeerMessage {
   /** Describes each class whose data would not arrive, and the remedy. */
   public List<String> losses() {
     return losses;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof EncodedBody body
+        && type.equals(body.type)
+        && Arrays.equals(json, body.json);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * type.hashCode() + Arrays.hashCode(json);
   }
 }

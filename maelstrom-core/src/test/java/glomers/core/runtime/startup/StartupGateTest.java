@@ -31,7 +31,7 @@ class StartupGateTest {
 
   private final List<Message<?>> sent = new ArrayList<>();
   private long nowNanos = 100 * SECOND;
-  private final StartupGate gate = new StartupGate(() -> nowNanos, sent::add);
+  private final StartupGate gate = new StartupGate(() -> nowNanos, sent::add, body -> body);
 
   private void pass(long seconds) {
     nowNanos += seconds * SECOND;
