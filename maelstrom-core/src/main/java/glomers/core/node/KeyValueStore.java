@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
@@ -91,7 +92,10 @@ public final class KeyValueStore<V> {
     record Unknown<T>(ErrorReply error) implements Outcome<T> {}
   }
 
-  /** Reads a key's value. The result is empty if the key does not exist. */
+  /**
+   * Reads a key's value. The result is empty if the key does not exist. If the value is not of this
+   * store's type, the node fails as if {@code onOutcome} had thrown an exception.
+   */
   public void read(String key, Consumer<Outcome<Optional<V>>> onOutcome) {
     context.call(
         service,
@@ -101,16 +105,18 @@ public final class KeyValueStore<V> {
         result ->
             onOutcome.accept(
                 outcome(
-                    result,
-                    Optional.empty(),
-                    reply -> Optional.of(MAPPER.treeToValue(reply.value(), valueType)))));
+                    result, Optional.empty(), reply -> Optional.of(fromJson(key, reply.value())))));
   }
 
   /** Sets a key unconditionally. */
   public void write(String key, V value, Consumer<Outcome<Boolean>> onOutcome) {
+    writeJson(key, toJson(value), onOutcome);
+  }
+
+  private void writeJson(String key, JsonNode value, Consumer<Outcome<Boolean>> onOutcome) {
     context.call(
         service,
-        new Write(StringNode.valueOf(key), toJson(value)),
+        new Write(StringNode.valueOf(key), value),
         WriteOk.class,
         RetryPolicy.once(timeout),
         result -> onOutcome.accept(outcome(result, false, reply -> true)));
@@ -129,20 +135,47 @@ public final class KeyValueStore<V> {
   public void compareAndSet(
       String key, Optional<V> expected, V value, Consumer<Outcome<Boolean>> onOutcome) {
     JsonNode from = expected.map(this::toJson).orElse(NullNode.getInstance());
+    // The caller may change its own tree before the fallback writes it.
+    JsonNode to =
+        value instanceof JsonNode json && expected.isEmpty() ? json.deepCopy() : toJson(value);
     context.call(
         service,
-        new CompareAndSet(StringNode.valueOf(key), from, toJson(value), expected.isEmpty()),
+        new CompareAndSet(StringNode.valueOf(key), from, to, expected.isEmpty()),
         CompareAndSetOk.class,
         RetryPolicy.once(timeout),
         result -> {
           if (expected.isEmpty()
               && result instanceof CallResult.Failed<?>(ErrorReply error)
               && error.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
-            write(key, value, onOutcome);
+            writeJson(key, to, onOutcome);
           } else {
             onOutcome.accept(outcome(result, false, reply -> true));
           }
         });
+  }
+
+  private V fromJson(String key, JsonNode json) {
+    try {
+      V value = MAPPER.treeToValue(json, valueType);
+      if (value == null) {
+        throw unreadable(key, "the value is " + json);
+      }
+      return value;
+    } catch (JacksonException e) {
+      throw unreadable(key, e.getOriginalMessage());
+    }
+  }
+
+  private IllegalStateException unreadable(String key, String reason) {
+    return new IllegalStateException(
+        "cannot read the key '"
+            + key
+            + "' of "
+            + service
+            + " as "
+            + valueType.getSimpleName()
+            + ". Write and read a key with the same type. Cause: "
+            + reason);
   }
 
   private JsonNode toJson(V value) {

@@ -1,6 +1,7 @@
 package glomers.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
@@ -23,7 +24,10 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.DecimalNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.NullNode;
@@ -81,6 +85,29 @@ final class KeyValueStoreTest {
     assertThat(network.isAskedAgain()).isTrue();
     network.answer(new ReadOk(LongNode.valueOf(7)));
     assertThat(outcome).isEqualTo(new Known<>(Optional.of(7L)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"text\"", "[1]", "{\"sum\":1}", "null"})
+  void a_value_of_another_type_fails_with_its_key_its_service_and_the_expected_type(String json) {
+    store.read("sum", result -> outcome = result);
+
+    assertThatThrownBy(() -> network.answer(new ReadOk(JsonMapper.shared().readTree(json))))
+        .hasMessageStartingWith("cannot read the key 'sum' of seq-kv as Long.")
+        .hasMessageNotContaining("\n");
+    assertThat(outcome).isNull();
+  }
+
+  @Test
+  void the_write_that_creates_a_key_has_the_value_that_the_compare_and_set_was_given() {
+    ArrayNode value = JsonMapper.shared().createArrayNode().add(1);
+    new KeyValueStore<>(network, KeyValueStore.SEQUENTIAL, JsonNode.class)
+        .compareAndSet("sum", Optional.empty(), value, _ -> {});
+
+    value.removeAll();
+    network.answer(new ErrorReply(ErrorCode.KEY_DOES_NOT_EXIST, "not found"));
+
+    assertThat(network.request).isEqualTo(new Write(KEY, JsonMapper.shared().readTree("[1]")));
   }
 
   @Test

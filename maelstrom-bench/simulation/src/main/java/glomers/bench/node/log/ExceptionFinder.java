@@ -3,6 +3,7 @@ package glomers.bench.node.log;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.node.origin.OwnCode;
 import glomers.bench.text.PlainText;
+import glomers.core.runtime.NodeHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class ExceptionFinder {
       Pattern.compile(
           "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|glomers\\.bench\\.node\\.)"
               + "(?:.*? \\(|async )?(?:file://)?(.*?([^\\s()/:]+:\\d+))(?::\\d+)?\\)?");
+
+  /** The frames from here on belong to the code that runs a Java node, such as the bench. */
+  private static final String HOST_FRAME = "at " + NodeHost.class.getName() + ".";
 
   /** Go prints the function of a frame on one line, and its file on the next. */
   private static final Pattern GO_AT = Pattern.compile("\\t(.+\\.go):(\\d{1,9}).*");
@@ -159,6 +163,8 @@ public final class ExceptionFinder {
       } else if (!line.startsWith(" ") && !line.isEmpty()) {
         found(line, place);
       }
+    } else if (!what.isEmpty() && line.stripLeading().startsWith(HOST_FRAME)) {
+      found(what, "");
     } else if (!what.isEmpty() && (match = AT.matcher(line)).matches() && isOwn(match.group(1))) {
       placeLine = line;
       found(what, match.group(2));

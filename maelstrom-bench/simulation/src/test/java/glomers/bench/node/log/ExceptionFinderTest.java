@@ -41,6 +41,31 @@ final class ExceptionFinderTest {
         .contains("KeyError: 'seven' at node.py:12");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "glomers.bench.engine.VirtualEventLoop.run(VirtualEventLoop.java:61)",
+        "Counter.main(Counter.java:7)"
+      })
+  void the_code_that_runs_a_java_node_is_not_the_place_of_its_exception(String frame) {
+    String log =
+        """
+        failed on the reply from lin-kv: java.lang.IllegalStateException: unreadable
+            at glomers.core.node.KeyValueStore.fromJson(KeyValueStore.java:160)
+            at glomers.core.runtime.NodeHost.completeCall(NodeHost.java:200)
+            at glomers.core.runtime.NodeHost.receive(NodeHost.java:72)
+            at %s
+        """
+            .formatted(frame);
+    ExceptionFinder finder = new ExceptionFinder();
+
+    log.repeat(2).lines().forEach(finder::look);
+
+    assertThat(finder.first()).contains("java.lang.IllegalStateException: unreadable");
+    assertThat(finder.firstFrame()).isEmpty();
+    assertThat(finder.count()).isEqualTo(2);
+  }
+
   private static final String LIBRARY = "/usr/lib/python3.11/asyncio/tasks.py";
   private static final String CHAINED =
       "\nThe above exception was the direct cause of the following exception:\n\n";
