@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the failure of a node quotes its source, on the screen and in the stored run. */
 @Tag("integration")
@@ -53,6 +54,31 @@ final class SourceLinesTest {
     assertThat(run.trace().snippets().getFirst().briefLines().getLast()).contains(REPLY);
     TracedMessage reply = stored.messages().getLast();
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new java.util.concurrent.CompletableFuture<>().join();",
+        "new java.util.concurrent.Semaphore(0).acquireUninterruptibly();",
+        "var lock = new java.util.concurrent.locks.StampedLock(); lock.writeLock(); lock.writeLock();",
+        "System.exit(1);"
+      })
+  void the_line_at_which_a_java_handler_stops_is_quoted(String statement) throws IOException {
+    String example = Files.readString(TestPrograms.find("RandomSuffix.java"));
+    Path source =
+        Files.writeString(
+            folder.resolve("RandomSuffix.java"),
+            example.replaceFirst("context\\.reply[^;]*;", REPLY + "\n" + statement + " // STOP\n"));
+
+    BenchCli bench =
+        BenchCli.run(
+            "test -w unique-ids --simulate --seed 1 --node-count 1 --time-limit 1 --no-shrink --no-store --bin",
+            source.toString());
+
+    assertThat(bench.out())
+        .contains("--> " + TestPrograms.lineWith("STOP", source) + ": n0 stopped at this line")
+        .containsPattern("(?m)^ *> .*// STOP$");
   }
 
   @Tag("integration")

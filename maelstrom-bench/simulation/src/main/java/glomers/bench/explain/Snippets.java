@@ -55,6 +55,7 @@ final class Snippets {
     }
     Snippets snippets = new Snippets(run);
     snippets.add(snippets.origins.of(OriginLog.REJECTED_LINE), "wrote the rejected line");
+    snippets.addStoppedLine();
     snippets.addCrash();
     explanations.stream()
         .flatMap(one -> one.blocked().stream())
@@ -94,6 +95,12 @@ final class Snippets {
       }
     }
     return snippets.byPlace.values().stream().limit(MAX_SNIPPETS).toList();
+  }
+
+  private void addStoppedLine() {
+    for (Origin.Frame line : origins.of(OriginLog.STOPPED_LINE).stack()) {
+      run.record().failure().ifPresent(end -> add(line, end.ended() + " stopped at this line"));
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
 import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.JavaOrigins;
 import glomers.bench.node.origin.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,9 @@ public interface Guest {
     private final String advice;
     private boolean isHang;
 
+    /** The Java line that the message names; null if it names none. */
+    private StackTraceElement line;
+
     public Breakdown(String what) {
       this(what, "");
     }
@@ -118,6 +122,18 @@ public interface Guest {
       var hang = new Breakdown("hung" + place + " and was stopped", advice);
       hang.isHang = true;
       return hang;
+    }
+
+    /** Adds the line at which a Java node was stopped, for the report to quote. */
+    public Breakdown at(StackTraceElement stoppedAt) {
+      line = stoppedAt;
+      return this;
+    }
+
+    Optional<Origin.Frame> line() {
+      return Optional.ofNullable(line)
+          .filter(call -> call.getFileName() != null && call.getLineNumber() > 0)
+          .map(JavaOrigins::frame);
     }
 
     boolean isHang() {

@@ -7,6 +7,7 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Network.Receiver;
 import glomers.bench.network.Packet;
 import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.text.PlainText;
 import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;
@@ -70,6 +71,7 @@ public final class ServerNode implements Receiver {
 
   private boolean isPaused;
   private Optional<LastStep> lastStep = Optional.empty();
+  private Optional<Origin.Frame> stoppedAt = Optional.empty();
   private Consumer<String> onEnd = reason -> {};
 
   ServerNode(
@@ -256,6 +258,11 @@ public final class ServerNode implements Receiver {
     return lastStep;
   }
 
+  /** Returns the line at which the simulator stopped a Java node, if it did. */
+  public Optional<Origin.Frame> stoppedAt() {
+    return stoppedAt;
+  }
+
   private void fail(Throwable e) {
     boolean isBreakdown = e instanceof Guest.Breakdown;
     if (disk.hasRefused() && (isBreakdown || e instanceof UncheckedIOException)) {
@@ -281,6 +288,7 @@ public final class ServerNode implements Receiver {
             && lastReceiveNanos == loop.nowNanos()
             && timerBeforeReceiveNanos <= lastReceiveNanos;
     lastStep = Optional.of(new LastStep(isHang, lastReceiveNanos, wasTimerDue));
+    stoppedAt = e instanceof Guest.Breakdown end ? end.line() : Optional.empty();
     output.crashed(sentence);
   }
 

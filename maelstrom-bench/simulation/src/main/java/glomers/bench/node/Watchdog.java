@@ -156,16 +156,17 @@ public final class Watchdog {
 
   /** Returns the error for a hang, with the program's source line if it is known. */
   private Breakdown hung() {
-    Optional<String> place =
+    Optional<StackTraceElement> line =
         Arrays.stream(thread.getStackTrace())
             .filter(frame -> !frame.getClassName().equals(Watchdog.class.getName()))
             .takeWhile(frame -> !frame.getClassName().startsWith("glomers.core.runtime."))
             .takeWhile(frame -> !frame.getClassName().startsWith("java.lang.reflect."))
             .filter(frame -> frame.getModuleName() == null)
             .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
-            .map(frame -> " in " + frame)
             .reduce((inner, outer) -> isBlocked() ? inner : outer);
-    return Breakdown.ofHang(place.orElse(""), isJavaNode ? INSTEAD_OF_WAITING : "");
+    String place = line.map(frame -> " in " + frame).orElse("");
+    Breakdown hang = Breakdown.ofHang(place, isJavaNode ? INSTEAD_OF_WAITING : "");
+    return line.filter(_ -> isJavaNode).map(hang::at).orElse(hang);
   }
 
   /** Returns whether a Java node waits at one line. In a loop, the innermost line would vary. */

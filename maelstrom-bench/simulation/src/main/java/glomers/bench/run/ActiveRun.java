@@ -13,6 +13,7 @@ import glomers.bench.network.LinkFaults;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Network;
 import glomers.bench.network.Services;
+import glomers.bench.node.LastStep;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.node.origin.Origin;
@@ -175,6 +176,7 @@ public final class ActiveRun {
           origins.isPresent() || mayBeDeadlocked()
               ? cluster.ask(ServerNode::blockedThreads)
               : Map.of();
+      failure.ifPresent(this::recordStoppedLine);
     } finally {
       cluster.stop();
     }
@@ -219,6 +221,18 @@ public final class ActiveRun {
     origins = Optional.of(new OriginLog());
     cluster.recordOrigins(origins.get());
     return origins.get();
+  }
+
+  /** Records the line even without a replay if the node hung, because a hang is not replayed. */
+  private void recordStoppedLine(RunRecord.Failure end) {
+    Origin.Frame line = cluster.ask(ServerNode::stoppedAt).get(end.ended());
+    if (line == null) {
+      return;
+    }
+    if (origins.isEmpty() && end.lastStep().filter(LastStep::isHang).isPresent()) {
+      origins = Optional.of(new OriginLog());
+    }
+    origins.ifPresent(log -> log.add(OriginLog.STOPPED_LINE, Origin.UNKNOWN.at(List.of(line))));
   }
 
   private Origins quote(OriginLog log, Map<String, List<BlockedThread>> blockedThreads) {

@@ -58,7 +58,8 @@ public final class JavaOrigins {
     return stack.isEmpty() && mayBeRetry ? current : current.at(stack);
   }
 
-  private static Frame frame(StackTraceElement call) {
+  /** Converts an element of a stack trace, which must name its file. */
+  public static Frame frame(StackTraceElement call) {
     String folder =
         call.getClassName()
             .substring(0, call.getClassName().lastIndexOf('.') + 1)

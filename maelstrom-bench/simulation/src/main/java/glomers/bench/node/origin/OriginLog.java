@@ -20,6 +20,9 @@ public final class OriginLog {
    */
   public static final long REJECTED_LINE = -1;
 
+  /** Stands for the line at which the simulator stopped a handler, such as one that blocked. */
+  public static final long STOPPED_LINE = -2;
+
   private final Map<Long, Origin> origins = new HashMap<>();
 
   /** Lets the many messages that have equal stacks share one list. */
