@@ -16,7 +16,8 @@
 //   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
 //   context.call(peer, message, ForwardOk.class, UNTIL_ACKNOWLEDGED, result -> ...)
 //                                             resends a message until the peer replies;
-//                                             the result is Answered(reply) or Failed(error)
+//                                             the result is Answered(reply) or Failed(error),
+//                                             and _ -> {} ignores it
 //
 // To repeat an action, call it in the constructor, and let it set its own timer.
 //
@@ -71,8 +72,9 @@ class MyNode implements Node<Request, Protocol> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      // You may use the suggested neighbors, topology.get(context.self()), or ignore them.
-      case Topology(Map<String, List<String>> topology) -> context.reply(request, new TopologyOk());
+      // This ignores the suggested neighbors. To use them, write case Topology(var topology), and
+      // call topology.get(context.self()).
+      case Topology _ -> context.reply(request, new TopologyOk());
 
       // TODO (3a): store the value, and reply with new BroadcastOk().
       // TODO (3b): pass the value on to the other nodes.

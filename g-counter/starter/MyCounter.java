@@ -16,7 +16,8 @@
 //   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
 //   context.call(peer, message, StateOk.class, UNTIL_ACKNOWLEDGED, result -> ...)
 //                                             resends a message until the peer replies;
-//                                             the result is Answered(reply) or Failed(error)
+//                                             the result is Answered(reply) or Failed(error),
+//                                             and _ -> {} ignores it
 //
 // To repeat an action, call it in the constructor, and let it set its own timer.
 //

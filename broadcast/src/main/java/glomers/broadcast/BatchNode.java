@@ -67,7 +67,7 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
+      case Topology _ -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
         deliver(value, request.src());
         context.reply(request, new BroadcastOk());
@@ -98,7 +98,7 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
       while (!queue.isEmpty()) {
         // The course's values always fit into one message, so new Batch(queue) would do.
         List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
-        context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+        context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
         queue.subList(0, batch.size()).clear();
       }
     });

@@ -66,7 +66,7 @@ public final class GossipNode implements Node<Request, Gossip> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Topology topology -> context.reply(request, new TopologyOk()); // any peer will do
+      case Topology _ -> context.reply(request, new TopologyOk()); // any peer will do
       case Broadcast(JsonNode value) -> {
         if (values.add(value)) {
           logs.append(context.incarnation(), value);

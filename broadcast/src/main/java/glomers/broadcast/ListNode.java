@@ -34,7 +34,7 @@ public final class ListNode implements Node<Request, PeerMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Topology topology -> context.reply(request, new TopologyOk());
+      case Topology _ -> context.reply(request, new TopologyOk());
       case Broadcast(JsonNode value) -> {
         values.add(value);
         context.reply(request, new BroadcastOk());

@@ -81,7 +81,7 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
       Forward forward = new Forward(value);
       for (String neighbor : neighbors) {
         if (!neighbor.equals(sender)) {
-          context.call(neighbor, forward, ForwardOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+          context.call(neighbor, forward, ForwardOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
         }
       }
     }

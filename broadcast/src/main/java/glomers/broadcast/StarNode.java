@@ -68,7 +68,7 @@ public final class StarNode implements Node<Request, Gossip> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
+      case Topology _ -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
         if (values.add(value)) {
           logs.append(context.incarnation(), value);

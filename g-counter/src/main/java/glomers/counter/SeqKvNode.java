@@ -56,7 +56,7 @@ public final class SeqKvNode implements Node<Request, PeerMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Add(long delta) -> add(delta, request, sum -> new AddOk());
+      case Add(long delta) -> add(delta, request, _ -> new AddOk());
       case Read() -> add(0, request, ReadOk::new);
     }
   }
@@ -93,7 +93,7 @@ public final class SeqKvNode implements Node<Request, PeerMessage> {
   private static long sum(long former, long delta) {
     try {
       return Math.addExact(former, delta);
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
     }
   }

@@ -150,7 +150,7 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
       next.run();
     } else {
       Update update = new Update(time, batch, changes.offsets());
-      context.call(peer, update, UpdateOk.class, UNTIL_ACKNOWLEDGED, result -> next.run());
+      context.call(peer, update, UpdateOk.class, UNTIL_ACKNOWLEDGED, _ -> next.run());
     }
   }
 }

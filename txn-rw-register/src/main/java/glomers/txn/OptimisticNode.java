@@ -176,7 +176,7 @@ final class OptimisticNode implements Node<Request, OptimisticNode.Committed> {
     versions.forEach(this::install);
     Committed committed = new Committed(versions);
     for (String peer : context.peers()) {
-      context.call(peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+      context.call(peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
     }
   }
 

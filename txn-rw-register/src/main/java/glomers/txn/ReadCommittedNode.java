@@ -121,7 +121,7 @@ final class ReadCommittedNode implements Node<Request, Committed> {
     Committed committed = new Committed(new Timestamp(++clock, context.self()), writes);
     apply(committed);
     for (String peer : context.peers()) {
-      context.call(peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+      context.call(peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
     }
   }
 

@@ -83,7 +83,7 @@ final class ReadUncommittedNode implements Node<Request, Written> {
 
   private void replicate(Written written) {
     for (String peer : context.peers()) {
-      context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+      context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
     }
   }
 

@@ -80,7 +80,7 @@ public final class HubNode implements Node<Request, HubMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
+      case Topology _ -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
         broadcast(value);
         context.reply(request, new BroadcastOk());

@@ -99,7 +99,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   private long sum() {
     try {
       return state.counter().value();
-    } catch (ArithmeticException e) { // concurrent adds can also overflow once they are merged
+    } catch (ArithmeticException _) { // concurrent adds can also overflow once they are merged
       throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
     }
   }

@@ -119,7 +119,7 @@ public final class KeyValueStore<V> {
         new Write(StringNode.valueOf(key), value),
         WriteOk.class,
         RetryPolicy.once(timeout),
-        result -> onOutcome.accept(outcome(result, false, reply -> true)));
+        result -> onOutcome.accept(outcome(result, false, _ -> true)));
   }
 
   /**
@@ -149,7 +149,7 @@ public final class KeyValueStore<V> {
               && error.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
             writeJson(key, to, onOutcome);
           } else {
-            onOutcome.accept(outcome(result, false, reply -> true));
+            onOutcome.accept(outcome(result, false, _ -> true));
           }
         });
   }

@@ -35,7 +35,7 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
    */
   static <R extends Request, P extends PeerMessage> NodeProgram<R, P> of(
       Class<R> requestType, Class<P> peerMessageType, Function<Context, Node<R, P>> node) {
-    return of(requestType, peerMessageType, (context, options) -> node.apply(context));
+    return of(requestType, peerMessageType, (context, _) -> node.apply(context));
   }
 
   /**
@@ -51,7 +51,7 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
         requestType,
         peerMessageType,
         node,
-        options -> Promises.DEFAULTS,
+        _ -> Promises.DEFAULTS,
         List.of(),
         List.of(),
         false);
@@ -115,7 +115,7 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
 
   /** Returns a copy of this program with the given guarantees. */
   default NodeProgram<R, P> promising(Promises promises) {
-    return promising(options -> promises);
+    return promising(_ -> promises);
   }
 
   /** Returns a copy of this program whose guarantees depend on its options. */

@@ -68,7 +68,7 @@ public final class Options {
       if (number >= min) {
         return number;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Reported below, with the same message as a value that is too small.
     }
     throw new IllegalArgumentException(
