@@ -11,6 +11,7 @@ import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
@@ -43,7 +44,7 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
 
   /** Acknowledges a {@link Batch}. */
   @JsonTypeName("batch_ok")
-  public record BatchOk() implements PeerMessage {}
+  public record BatchOk() implements Reply {}
 
   /** A value waits for up to one round before each of its two hops: 400 ms in all, in 3d. */
   private static final Duration ROUND = Duration.ofMillis(100);

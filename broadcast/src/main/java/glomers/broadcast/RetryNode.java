@@ -11,6 +11,7 @@ import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
@@ -39,7 +40,7 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
 
   /** Acknowledges a {@link Forward}. */
   @JsonTypeName("forward_ok")
-  public record ForwardOk() implements PeerMessage {}
+  public record ForwardOk() implements Reply {}
 
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
