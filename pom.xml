@@ -375,7 +375,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
+        <!-- Release 3.8 itself requires Maven 3.9, so Debian 12's Maven would name that version instead of the rule below. -->
+        <version>3.7.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
@@ -387,7 +388,7 @@
               <rules>
                 <requireMavenVersion>
                   <version>3.10</version>
-                  <message>The build needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
+                  <message>The build needs Maven 3.10 or later, but this is Maven ${maven.version}. To install it, run .ci/install-maven FOLDER, and put FOLDER/bin first on your PATH.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>${maven.compiler.release}</version>

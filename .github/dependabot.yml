@@ -12,6 +12,8 @@ updates:
       # The project is specified to use JUnit 5.
       - dependency-name: org.junit*
         update-types: [version-update:semver-major]
+      # Later releases do not run on the old Maven versions that the Enforcer has to reject; see pom.xml.
+      - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
   - package-ecosystem: npm
     directory: /maelstrom-bench/web
     schedule:
