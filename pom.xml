@@ -196,7 +196,7 @@
           <configuration>
             <!-- Other modules depend on the test jars, so an empty one is built even with maven.test.skip. -->
             <skip>false</skip>
-            <!-- The default entries name Maven's JDK, which differs between make and mvn, and would make each jar stale. -->
+            <!-- The default entries name the build's tools, on which a jar's checksum should not depend. -->
             <archive>
               <manifest>
                 <addDefaultEntries>false</addDefaultEntries>

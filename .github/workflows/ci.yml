@@ -71,17 +71,12 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Maelstrom itself runs on the last one.
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - uses: ./.github/actions/tools
-      - name: Put the JDK 25 where a package would
-        run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
       - name: Install what Maelstrom draws its plots with
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz gnuplot-nox
       - name: Download the released Maelstrom
@@ -114,16 +109,11 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # Maelstrom itself runs on the last one.
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
       - uses: ./.github/actions/tools
-      - name: Put the JDK 25 where a package would
-        run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
       - name: Install what Maelstrom draws its plots with
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz gnuplot-nox
       - name: Download the release that the Makefile names

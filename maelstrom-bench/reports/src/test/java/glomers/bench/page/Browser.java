@@ -40,7 +40,7 @@ public final class Browser implements AutoCloseable {
   /** Each poll passes through four processes, which compete with the page for the processors. */
   private static final int POLL_MILLIS = 100;
 
-  private static final int MIN_NODE_VERSION = 20;
+  private static final int MIN_NODE_VERSION = 26;
 
   /** Playwright is slow to start and confined to one thread. It exits together with the JVM. */
   private static final ThreadLocal<Playwright> PLAYWRIGHT =
@@ -56,7 +56,7 @@ public final class Browser implements AutoCloseable {
   private Page page;
 
   /**
-   * Returns Chromium's path, if Chromium and a Node.js that Playwright supports are on the PATH.
+   * Returns Chromium's path, if Chromium and the Node.js that the project requires are on the PATH.
    * The headless shell is preferred, because it starts no user interface.
    */
   public static Optional<Path> installed() {
