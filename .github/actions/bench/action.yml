@@ -45,7 +45,7 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
     - name: Keep the runs of a failure
       if: failure()
-      uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+      uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:
         # One name for each job of a matrix, and for each such step of a job.
         name: maelstrom-bench-store-${{ github.job }}-${{ strategy.job-index }}-${{ steps.test.outputs.id }}
