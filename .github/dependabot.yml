@@ -14,6 +14,8 @@ updates:
         update-types: [version-update:semver-major]
       # Later releases do not run on the old Maven versions that the Enforcer has to reject; see pom.xml.
       - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
+      # Releases 1.65 and 1.66 crash in a test of the website, which would fail every grouped request.
+      - dependency-name: com.microsoft.playwright:*
   - package-ecosystem: npm
     directory: /maelstrom-bench/web
     schedule:
@@ -25,6 +27,13 @@ updates:
       # ts-blank-space limits the versions of TypeScript that it works with.
       - dependency-name: typescript
         update-types: [version-update:semver-major, version-update:semver-minor]
+  - package-ecosystem: npm
+    directory: /.ci/linters
+    schedule:
+      interval: weekly
+    groups:
+      linters:
+        patterns: ["*"]
   - package-ecosystem: github-actions
     directories:
       - /

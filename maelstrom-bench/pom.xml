@@ -36,7 +36,7 @@
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
-        <!-- Release 1.66 reports the whole page as crashed when LostWorkTest exhausts the memory of a frame. -->
+        <!-- Releases 1.65 and 1.66 report the whole page as crashed when LostWorkTest exhausts the memory of a frame. -->
         <version>1.64.0</version>
         <scope>test</scope>
         <exclusions>
