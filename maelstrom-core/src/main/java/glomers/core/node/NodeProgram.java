@@ -48,13 +48,7 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
       Class<P> peerMessageType,
       BiFunction<Context, Options, Node<R, P>> node) {
     return new SimpleProgram<>(
-        requestType,
-        peerMessageType,
-        node,
-        _ -> Promises.DEFAULTS,
-        List.of(),
-        List.of(),
-        false);
+        requestType, peerMessageType, node, _ -> Promises.DEFAULTS, List.of(), List.of(), false);
   }
 
   /** Returns the sealed interface of client requests. */
