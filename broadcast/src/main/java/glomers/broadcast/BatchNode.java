@@ -52,6 +52,9 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
+  /** A call keeps a copy of its batch, so megabytes for each of many leaves must take turns. */
+  private static final long MAX_BACKLOG_BYTES = 128 << 20;
+
   final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
   private final Map<String, List<JsonNode>> queueByNeighbor = new LinkedHashMap<>();
@@ -96,7 +99,7 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
 
   private void round() {
     queueByNeighbor.forEach((neighbor, queue) -> {
-      while (!queue.isEmpty()) {
+      while (!queue.isEmpty() && context.backlogBytes() < MAX_BACKLOG_BYTES) {
         // The course's values always fit into one message, so new Batch(queue) would do.
         List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
         context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> {});

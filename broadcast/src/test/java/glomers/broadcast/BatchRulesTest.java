@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.StringNode;
 
 final class BatchRulesTest {
@@ -111,6 +113,28 @@ final class BatchRulesTest {
 
     assertThat(leaf.takeSent())
         .containsExactly(to("n0", new Batch(List.of(first))), to("n0", new Batch(List.of(second))));
+  }
+
+  @Test
+  void the_hub_holds_batches_back_while_its_calls_take_too_much_memory() {
+    NodeDriver largeHub = driverOf("batch", "n0", /* nodes= */ 25);
+    List<String> leaves = largeHub.context().peers();
+    for (String sender : leaves) {
+      // Nested arrays take much memory but few bytes. Each leaf needs a different batch.
+      ArrayNode value = JsonNodeFactory.instance.arrayNode().add(sender);
+      IntStream.range(0, 1_500).forEach(_ -> value.addArray());
+      largeHub.receiveCall(sender, new Batch(List.of(value)), BatchOk.class);
+    }
+
+    largeHub.advance(ROUND);
+    List<String> first = largeHub.takeSent().stream().map(NodeDriver.Sent::dest).toList();
+    assertThat(first).isNotEmpty().hasSizeLessThan(leaves.size());
+
+    first.forEach(receiver -> largeHub.receiveReply(receiver, new BatchOk()));
+    largeHub.advance(ROUND);
+    assertThat(largeHub.takeSent())
+        .map(NodeDriver.Sent::dest)
+        .isEqualTo(leaves.subList(first.size(), leaves.size()));
   }
 
   private static void broadcast(NodeDriver node, int... values) {
