@@ -267,6 +267,17 @@ final class CourseCommandTest {
         .contains("The module no_such_wire is missing", "PYTHONPATH");
   }
 
+  /** Maelstrom's own tutorial reports a median of 386 ms for this topology. */
+  @Test
+  void retries_along_tree4_keep_the_limits_of_3d_in_every_seed() throws IOException {
+    solve("3d", "Broadcast.java");
+
+    BenchCli bench =
+        run("3d --simulate --no-quick --seed 1 --runs 10 --topology tree4 -- --step retry");
+
+    assertThat(bench.out()).contains("10 of 10 valid", "\nVALID  3d passes");
+  }
+
   @Test
   void limits_apply_to_the_scenario_but_not_to_quick_runs() throws IOException {
     solve("3d", "Broadcast.java");

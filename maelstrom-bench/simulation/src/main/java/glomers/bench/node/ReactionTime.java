@@ -7,13 +7,13 @@ import java.util.random.RandomGenerator;
  * Models how long a node takes to react to a message or a timer, when its cluster shares two busy
  * cores.
  *
- * <p>With 25 processes on such a machine, 50 % of replies to clients took up to 4 ms, 90 % up to 23
- * ms, and 99 % up to 43 ms. Most of that time is spent waking up in competition with other nodes; a
- * process that is already running reacts within a fraction of a millisecond. Without this jitter, a
- * race between a message and a periodic timer would always have the same winner.
+ * <p>Most of that time is spent waking up in competition with other nodes; a process that is
+ * already running reacts within a fraction of a millisecond. Without this jitter, a race between a
+ * message and a periodic timer would always have the same winner.
  *
  * <p>A busy node reacts within 0.2 ms. A node that has been idle for 2 ms usually reacts within 0.7
- * ms times the number of nodes. In addition, the network spends up to 0.1 ms on each message.
+ * ms times the number of nodes, counting at most five. In addition, the network spends up to 0.1 ms
+ * on each message.
  *
  * @param nodes the number of nodes that share the machine; 0 for instant reactions
  */
@@ -33,15 +33,14 @@ record ReactionTime(int nodes) {
 
   private static final double MEAN_HITCH_NANOS_PER_NODE = 300_000;
 
-  /** The cluster size above which timers get no later. */
-  private static final int MAX_NODES_FOR_TIMERS = 5;
-
   /**
-   * Returns the model for timers. A loop that sleeps adds up its timers' delays, and so sends fewer
-   * messages than on a machine with more cores. A limit on messages must not pass for that reason.
+   * Larger clusters react no later, or this model would decide the course's limits: its delays add
+   * up over the hops of a value, and they make a loop that sleeps send fewer messages.
    */
-  ReactionTime ofTimers() {
-    return new ReactionTime(Math.min(nodes, MAX_NODES_FOR_TIMERS));
+  private static final int MAX_NODES = 5;
+
+  ReactionTime {
+    nodes = Math.min(nodes, MAX_NODES);
   }
 
   /** Returns the default reaction time, for a plan that does not specify one. */

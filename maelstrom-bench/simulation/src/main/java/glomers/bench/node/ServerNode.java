@@ -407,7 +407,7 @@ public final class ServerNode implements Receiver {
         wakeUp.cancel();
         wakeUpNanos = timeNanos;
         long idleNanos = idleNanos(timeNanos);
-        Decisions.Draw draw = random -> reactionTime.ofTimers().drawNanos(random, idleNanos);
+        Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
         long lateNanos =
             timers.decide(Kind.LATENESS, wakeUps++, 0, reactionTime.usualNanos(), draw);
         wakeUp = loop.at(timeNanos + lateNanos, this::wakeUp);
