@@ -6,7 +6,6 @@ import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.origin.SourceFiles;
-import glomers.bench.plan.Plan;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -177,16 +176,6 @@ public final class LockstepProgram implements ProgramSource {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-  }
-
-  /**
-   * Returns whether a plan of this program needs tracing. Every prelude that supports a Node.js
-   * with {@code mkstemp} marks its plans, and all earlier releases traced that interpreter.
-   */
-  public boolean needsTracingFor(Plan plan) {
-    return plan.clock() == clock()
-        && plan.toDecisions().schedulerVersion() < SchedulerVersion.SLOW_SPINNING
-        && interpreters.values().stream().anyMatch(NodeServer::hasMkstemp);
   }
 
   @Override

@@ -175,11 +175,6 @@ final class NodeServer implements AutoCloseable {
     return SocketChannel.open(address);
   }
 
-  /** Returns whether the process is a Node.js that has the file operation {@code mkstemp}. */
-  boolean hasMkstemp() {
-    return Files.exists(folder.resolve("socket.mkstemp"));
-  }
-
   /** Returns whether a node cannot start up without starting another process. */
   boolean needsChildProcess() throws IOException {
     try (SocketChannel socket = connect()) {

@@ -14,8 +14,7 @@
  * the bench closes it. Every later connection represents one incarnation of a node, from its start
  * until it is killed. Several incarnations can run at once, each with its own memory. Python forks
  * a process for each incarnation, Node.js starts a worker thread, and the supervisor starts the Go
- * program. A Node.js that has {@code mkstemp} first creates a file beside the socket, with that
- * word as its extension.
+ * program.
  *
  * <h2>Turns</h2>
  *

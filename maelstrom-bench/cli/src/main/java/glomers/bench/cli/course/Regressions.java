@@ -216,13 +216,6 @@ final class Regressions {
         .withFinalPhase();
   }
 
-  /** Returns the plans that {@link #replay} considers. */
-  Stream<Plan> plans(boolean isSearch) {
-    return failures.keySet().stream()
-        .filter(saved -> isSearch == isOfSearch(saved))
-        .flatMap(saved -> failures.get(saved).stream());
-  }
-
   /**
    * Replays the failures that count, and returns the result if one of them still fails. A replay
    * without a verdict leaves the decision to the rest of the check.

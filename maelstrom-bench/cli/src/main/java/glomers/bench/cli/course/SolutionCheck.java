@@ -19,7 +19,6 @@ import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
-import glomers.bench.project.Runtimes;
 import glomers.bench.run.RunSpec;
 import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Policy;
@@ -75,27 +74,10 @@ final class SolutionCheck {
   private Optional<CheckOutcome> replayFailures(
       Solution solution, CheckProgress progress, boolean isSearch) {
     ProgramSource program = solution.runtimes().start();
-    boolean needsTracing =
-        solution
-            .regressions()
-            .plans(isSearch)
-            .anyMatch(plan -> Runtimes.needsTracing(program, plan));
-    Optional<CheckOutcome> traced =
-        needsTracing ? replayTraced(solution.traced(), isSearch) : Optional.empty();
-    return traced.or(() ->
-        solution
-            .regressions()
-            .replay(program, isSearch, replays -> perform(List.of(replays), solution, progress))
-            .map(progress::outcomeOf));
-  }
-
-  /** Replays a script's failures with tracing. A refusal leaves the decision to lockstep. */
-  private Optional<CheckOutcome> replayTraced(Solution traced, boolean isSearch) {
-    try {
-      return replayFailures(traced, new CheckProgress(traced, terminal, false), isSearch);
-    } catch (Guest.Unsupported | LaunchException _) {
-      return Optional.empty();
-    }
+    return solution
+        .regressions()
+        .replay(program, isSearch, replays -> perform(List.of(replays), solution, progress))
+        .map(progress::outcomeOf);
   }
 
   /** Performs the stages in order, and stops at the first run that does not pass. */
@@ -180,7 +162,7 @@ final class SolutionCheck {
       terminal.println(result.validity().word(terminal.hasColor()) + "  " + outcome.headline());
       CombinedResult.Failure failure = result.failures().getFirst();
       List<String> origin = solution.regressions().originOf(failure).stream().toList();
-      outcome.solution().output(terminal).explain(failure, () -> origin, _ -> {});
+      solution.output(terminal).explain(failure, () -> origin, _ -> {});
       return result.validity();
     }
     solution.regressions().afterPass(solution.tested());

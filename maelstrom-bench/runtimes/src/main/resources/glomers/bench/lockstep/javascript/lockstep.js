@@ -25,7 +25,6 @@ if (!isMainThread) {
 
 function serve() {
   const socket = process.env.LOCKSTEP;
-  if ('mkstemp' in process.binding('fs')) fs.writeFileSync(`${socket}.mkstemp`, '');
   const [, program, ...argv] = process.argv;
   const env = { ...process.env, NODE_OPTIONS: process.env.NODE_OPTIONS.replace(/ ?--require="[^"]*lockstep.js"/, '') };
   delete env.LOCKSTEP;
