@@ -2,7 +2,8 @@ package glomers.bench.engine;
 
 /**
  * The values of {@link Decisions.Kind#SCHEDULER_VERSION}, each with what it changed. A plan replays
- * with the behavior of its version. Stored plans contain these numbers, so they never change.
+ * with the behavior of its version. Stored plans contain these numbers, so they never change. A fix
+ * to a simulator gets no new version, because it may change the run of a plan.
  */
 public final class SchedulerVersion {
 
