@@ -293,6 +293,15 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_stricter_failure_in_the_last_challenge_does_not_finish_the_course() throws IOException {
+    solve("6c", "Txn.java");
+
+    assertThat(run("6c --simulate --time-limit 1 --no-shrink -- --step one-node").out())
+        .containsSubsequence("\nVALID  6c passes", "\n  stricter  ", "\n  next  ", "fix that first")
+        .doesNotContain("finished the course");
+  }
+
+  @Test
   void a_violation_of_stricter_rules_is_reported_but_fails_the_check_only_with_rules_all()
       throws IOException {
     solve("6b", "Txn.java");
@@ -305,7 +314,9 @@ final class CourseCommandTest {
             "--rules all --",
             "(stricter than Maelstrom)",
             "c0 → n0",
-            "\n  next  ");
+            "\n  next          a run broke a stricter rule, so fix that first",
+            "--rules all --")
+        .doesNotContain("challenge 6c");
     assertThat(course.status()).isZero();
     assertThat(run(String.format(Locale.ROOT, command, " --rules all")).status()).isEqualTo(1);
   }

@@ -76,6 +76,11 @@ public final class CombinedResult {
     return stricterFailure.map(RunAttempt::underAllRules).map(Failure::new);
   }
 
+  /** Returns whether there is a {@link #stricterFailure}, without checking its run again. */
+  public boolean hasStricterFailure() {
+    return stricterFailure.isPresent();
+  }
+
   /** Returns the clock that limits further work on the failures. */
   public LimitClock limitClock() {
     return policy.limitClock();

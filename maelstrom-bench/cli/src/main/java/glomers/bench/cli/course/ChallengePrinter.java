@@ -155,13 +155,14 @@ final class ChallengePrinter {
 
   /** Suggests what to do after a pass. */
   String nextSteps() {
-    if (outcome.hasEndedUnavailable()) {
-      return "requests still failed at the end of a run, so fix that first. To check by the stricter rules, run: "
-          + command.commandWith(challenge.id(), "--rules", "all");
-    }
     if (outcome.result().tally().mayFailOnMaelstrom()) {
       return "Maelstrom may fail this program, as described above. Fix that first, and then run: "
           + command.commandWith(challenge.id());
+    }
+    if (outcome.uncountedFailure().orElse(null) instanceof String failure) {
+      return failure
+          + ", so fix that first. To check by the stricter rules, run: "
+          + command.commandWith(challenge.id(), "--rules", "all");
     }
     String next =
         challenge

@@ -58,6 +58,14 @@ record CheckOutcome(
             solution.runtimes().hasFallenBackToProcesses() && result.validity() == Validity.VALID);
   }
 
+  /** Describes a failure that the course's rules do not count, in a clause. */
+  Optional<String> uncountedFailure() {
+    if (hasEndedUnavailable) {
+      return Optional.of("requests still failed at the end of a run");
+    }
+    return Optional.of("a run broke a stricter rule").filter(_ -> result.hasStricterFailure());
+  }
+
   /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
     return last.summary().isEndedOverLimit() || last.isOverLimit();
