@@ -52,10 +52,15 @@ record BenchCli(int status, String out, String err) {
   static BenchCli run(String commandLine, String... more) {
     List<String> arguments = new ArrayList<>(CommandLines.split(commandLine));
     arguments.addAll(List.of(more));
+    return run(arguments, clockFor(arguments));
+  }
+
+  /** Runs a command whose limits on the bench's own work are measured by the given clock. */
+  static BenchCli run(List<String> arguments, LimitClock clock) {
     var out = new ByteArrayOutputStream();
     var err = new StringWriter();
     var terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), false, false);
-    int status = Main.run(session(arguments, terminal, new PrintWriter(err, true)));
+    int status = Main.run(new Session(terminal, new PrintWriter(err, true), arguments, clock));
     return new BenchCli(status, out.toString(StandardCharsets.UTF_8), err.toString());
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import glomers.bench.course.Challenge;
+import glomers.bench.engine.LimitClock;
+import glomers.bench.program.CommandLines;
 import glomers.bench.program.HostTools;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.Terminal;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -211,6 +214,22 @@ final class CourseCommandTest {
         .contains(
             "\nINVALID  4 fails in the course's scenario",
             "runs of the scenario with your options failed\n");
+  }
+
+  @Test
+  void a_failure_in_a_late_seed_is_counted_although_the_time_for_more_seeds_is_over()
+      throws IOException {
+    writeCounter(0, 43); // the first seed with that many additions is seed 19
+    String check =
+        "4 --simulate --node-count 1 --time-limit 1 --no-quick --no-shrink --no-store --runs 50 -C ";
+    // Time passes only for the thread that decides when the sample ends, so no run is cut short.
+    Thread caller = Thread.currentThread();
+    var nanos = new AtomicLong();
+    LimitClock clock =
+        () -> Thread.currentThread() == caller ? nanos.addAndGet(10_000_000_000L) : 0;
+
+    assertThat(BenchCli.run(CommandLines.split(check + repository), clock).out())
+        .contains("4 fails in the course's scenario", "intermittent  1 of 20 runs");
   }
 
   @Test

@@ -106,8 +106,9 @@ record CheckOutcome(
   }
 
   /**
-   * Simulates a few more seeds of the scenario after a failure, and returns a line if some of them
-   * pass. After a quick run of processes, the line says that the scenario was not tried.
+   * Simulates a few more seeds of the scenario after a failure, and returns a line if some of its
+   * seeds pass, including those that the check has run. After a quick run of processes, the line
+   * says that the scenario was not tried.
    */
   Optional<String> measureIntermittence() {
     ScheduledRun failed = last.scheduled();
@@ -124,23 +125,29 @@ record CheckOutcome(
               "  note          the course's own test has not been run, and may pass. To run it, add --no-quick")
           .filter(_ -> failed.series().isExploratory() && failed.spec().plan().isEmpty());
     }
-    Series course =
-        failed.series().isExploratory() ? solution.stages(false).getLast() : failed.series();
-    RunSpec scenario = course.specs().apply(0);
+    boolean isOfScenario = !failed.series().isExploratory();
+    // A check stops at its first failure, so the scenario's earlier seeds have passed.
+    int passes = isOfScenario ? failed.index() : 0;
+    int failures = isOfScenario ? 1 : 0;
+    RunSpec untried =
+        isOfScenario
+            ? failed.spec().withSeed(failed.spec().options().seed() + 1)
+            : solution.stages(false).getLast().specs().apply(0);
     Series seeds =
-        Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
-    Tally tally = Runner.sample(seeds, result.limitClock(), FREQUENCY_SECONDS);
-    if (tally.valid() == 0) {
+        Series.ofSeeds("", untried, Math.max(0, FREQUENCY_SEEDS - passes - failures), Limits.NONE);
+    Tally sample = Runner.sample(seeds, result.limitClock(), FREQUENCY_SECONDS);
+    passes += sample.valid();
+    failures += sample.failed();
+    if (passes == 0) {
       return Optional.empty();
     }
     // Runs with other options or rules say nothing about the course's test on Maelstrom.
     boolean isUnchanged = solution.given().texts().isEmpty();
     String test = isUnchanged ? "the course's own test" : "the scenario with your options";
     String sentence =
-        tally.failed() == 0
-            ? format("%s passed %s", test, tally.valid() == 1 ? "once" : tally.valid() + " times")
-            : format(
-                "%d of %d runs of %s failed", tally.failed(), tally.failed() + tally.valid(), test);
+        failures == 0
+            ? format("%s passed %s", test, passes == 1 ? "once" : passes + " times")
+            : format("%d of %d runs of %s failed", failures, failures + passes, test);
     return Optional.of(
         "  intermittent  " + sentence + (isUnchanged ? ", so Maelstrom may miss this bug" : ""));
   }
