@@ -31,8 +31,8 @@ final class Message {
   /** The JSON text of {@code msg_id}; empty if it is absent or null. */
   private final String id;
 
-  /** The JSON text of {@code in_reply_to}; empty if it is absent or null. */
-  private final String inReplyTo;
+  /** The JSON text of {@code in_reply_to}; empty if it is absent, null or ignored. */
+  private String inReplyTo;
 
   private Message request;
   private Message reply;
@@ -47,6 +47,11 @@ final class Message {
 
   private static String identifier(JsonNode value) {
     return value.isMissingNode() || value.isNull() ? "" : value.toString();
+  }
+
+  /** Treats this message as if it had no {@code in_reply_to}. Call it before any linking. */
+  void ignoreInReplyTo() {
+    inReplyTo = "";
   }
 
   void linkTo(Message answered) {

@@ -3,7 +3,6 @@ package glomers.bench.explain;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,21 +38,24 @@ public final class MessageLog {
    * @param messages the messages, in the order of sending
    */
   static List<Message> link(List<TracedMessage> messages) {
+    List<Message> all = messages.stream().map(Message::new).toList();
+    Set<String> requestTypes = requestTypesWithInReplyTo(all);
     Map<String, Queue<Message>> open = new HashMap<>();
-    List<Message> all = new ArrayList<>(messages.size());
-    for (TracedMessage traced : messages) {
-      Message message = new Message(traced);
-      all.add(message);
+    boolean areRepliesAnswered = false;
+    for (Message message : all) {
+      TracedMessage traced = message.traced();
+      if (requestTypes.contains(message.type()) && !traced.involvesClient()) {
+        message.ignoreInReplyTo();
+      }
       boolean isFromService = Services.NAMES.contains(message.sender());
       if ((isFromService || !message.inReplyTo().isEmpty()) && !traced.isCopy()) {
         String key = key(message.dest(), traced.src(), message.inReplyTo());
-        key = open.containsKey(key) ? key : REPLY + key;
-        Queue<Message> requests = open.get(key);
-        if (requests != null && canAnswer(message, requests.peek())) {
-          message.linkTo(requests.remove());
-          if (requests.isEmpty()) {
-            open.remove(key);
-          }
+        if (!open.containsKey(key)) {
+          areRepliesAnswered |= linkToFirst(message, REPLY + key, open);
+        } else if (linkToFirst(message, key, open) && !areRepliesAnswered) {
+          // The request has taken over the ID, so a second reply to it answers no older reply.
+          long arrivedNanos = message.request().orElseThrow().arrivedNanos();
+          open.computeIfPresent(REPLY + key, (_, replies) -> since(arrivedNanos, replies));
         }
       }
       boolean canGetReply = message.isToService() ? !message.isError() : !message.id().isEmpty();
@@ -67,11 +69,59 @@ public final class MessageLog {
   }
 
   /**
-   * Returns whether a message can be the reply to a request. This keeps two requests of the same
-   * type from being linked when both have the unset ID 0.
+   * Returns the types of requests that carry an {@code in_reply_to}, as in a program with one class
+   * for all messages. Such a type has a message that cannot be a reply: either its receiver has not
+   * sent any message to a server yet, or its {@code in_reply_to} only repeats its own {@code
+   * msg_id} and is not an ID that the receiver has used.
    */
-  private static boolean canAnswer(Message message, Message request) {
-    return message.isReply() || !message.type().equals(request.type());
+  private static Set<String> requestTypesWithInReplyTo(List<Message> all) {
+    Set<String> types = new HashSet<>();
+    Map<String, Set<String>> idsBySender = new HashMap<>();
+    for (Message message : all) {
+      if (message.traced().involvesClient()) {
+        continue;
+      }
+      if (message.isReply() && !message.hasReplyType() && !message.id().isEmpty()) {
+        Set<String> idsOfReceiver = idsBySender.getOrDefault(message.dest(), Set.of());
+        if (idsOfReceiver.isEmpty()
+            || message.inReplyTo().equals(message.id()) && !idsOfReceiver.contains(message.id())) {
+          types.add(message.type());
+        }
+      }
+      idsBySender.computeIfAbsent(message.traced().src(), _ -> new HashSet<>()).add(message.id());
+    }
+    return types;
+  }
+
+  /** Links a message to the first open message with a key, and returns whether that succeeded. */
+  private static boolean linkToFirst(
+      Message message, String key, Map<String, Queue<Message>> open) {
+    Queue<Message> candidates = open.get(key);
+    if (candidates == null || !canAnswer(message, candidates.peek())) {
+      return false;
+    }
+    message.linkTo(candidates.remove());
+    if (candidates.isEmpty()) {
+      open.remove(key);
+    }
+    return true;
+  }
+
+  /** Removes the messages that arrived before a time, and returns null if none remains. */
+  private static Queue<Message> since(long nanos, Queue<Message> messages) {
+    while (!messages.isEmpty() && messages.peek().arrivedNanos() < nanos) {
+      messages.remove();
+    }
+    return messages.isEmpty() ? null : messages;
+  }
+
+  /**
+   * Returns whether a message can answer an earlier one. This keeps two requests of the same type
+   * from being linked when both have the unset ID 0, and also two replies that cross in flight.
+   */
+  private static boolean canAnswer(Message message, Message earlier) {
+    return (message.isReply() || !message.type().equals(earlier.type()))
+        && (!earlier.isReply() || earlier.arrivedNanos() <= message.sentNanos());
   }
 
   /**
