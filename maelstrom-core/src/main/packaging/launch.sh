@@ -38,6 +38,10 @@ case " $GLOMERS_JVM_OPTIONS" in
   *" -Xm"*) sharing=-Xshare:auto ;;
   *" -XX:+Use"*GC*) sharing=-Xshare:auto jvm_options="$jvm_options -XX:-UseSerialGC -XX:-UseParallelGC" ;;
 esac
+if [ -n "$GLOMERS_TRAIN" ] && [ "$sharing" = -Xshare:auto ]; then
+  echo "Skipped the training, because a program uses no ahead-of-time cache if GLOMERS_JVM_OPTIONS sets a memory size or a garbage collector: $GLOMERS_JVM_OPTIONS" >&2
+  exit 0
+fi
 # A jar without classes of its own sets glomers_libraries to the rest of its class path.
 exec "$jdk/bin/java" -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -XX:-OmitStackTraceInFastThrow \
   -Xlog:disable -Xlog:all=error:stderr -Xlog:aot=off:stderr -Xlog:cds=off:stderr \

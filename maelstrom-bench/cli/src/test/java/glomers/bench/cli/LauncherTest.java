@@ -198,6 +198,18 @@ final class LauncherTest {
         .contains("-XX:AOTCacheOutput=", "-XX:+IgnoreUnrecognizedVMOptions");
   }
 
+  @ParameterizedTest
+  @CsvSource({"-Xmx1g", "-Xms64m", "-Dx=y -XX:+UseG1GC"})
+  void training_is_skipped_with_its_reason_if_an_option_disables_the_aot_cache(String options)
+      throws IOException, InterruptedException {
+    var start = new ProcessBuilder(bundle("echo started").toString()).redirectErrorStream(true);
+
+    assertThat(output(start, Map.of("GLOMERS_TRAIN", "1", "GLOMERS_JVM_OPTIONS", options)))
+        .startsWith("Skipped the training")
+        .contains("GLOMERS_JVM_OPTIONS")
+        .endsWith(options);
+  }
+
   /** Returns the JVM options that the launcher passes before the program's name. */
   private static String optionsWith(Path program, String environment)
       throws IOException, InterruptedException {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the executable that {@code make 3d FILE=… MAELSTROM=…} gives to Maelstrom. */
 @Tag("integration")
@@ -90,6 +92,27 @@ final class WarmPracticeFileTest {
   void training_the_cache_runs_none_of_the_readers_code() {
     assertThat(folder.resolve("your node.aot")).isNotEmptyFile();
     assertThat(hasBuildLeftTrace).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx1g", "-XX:AOTMode=off"})
+  void a_jvm_option_that_prevents_the_cache_is_named(String option) throws Exception {
+    var builder =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            StartScript.class.getName(),
+            "3d",
+            folder.resolve("Mine.java").toString(),
+            folder.resolve("cold node").toString());
+    builder.environment().put("GLOMERS_JVM_OPTIONS", option);
+    Process build = builder.redirectErrorStream(true).start();
+
+    assertThat(build.inputReader().readAllAsString())
+        .contains("The nodes will start slowly", "GLOMERS_JVM_OPTIONS=" + option)
+        .doesNotContain("failed");
+    assertThat(build.waitFor()).isZero();
   }
 
   @Test

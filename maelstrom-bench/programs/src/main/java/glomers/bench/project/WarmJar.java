@@ -4,6 +4,7 @@ import static glomers.bench.flag.ShellWords.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import glomers.bench.text.PlainText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,13 +59,16 @@ final class WarmJar {
       throw Builder.cannotWrite(file, e);
     }
     if (Files.notExists(cache)) {
-      builder
-          .progress()
-          .accept(
-              "The nodes will start slowly, because training their ahead-of-time cache failed. See "
-                  + file
-                  + ".training.log.");
+      builder.progress().accept(describeMissingCache(file));
     }
+  }
+
+  /** Names the user's JVM options, because several of them prevent a cache without an error. */
+  private static String describeMissingCache(Path file) {
+    String options = System.getenv().getOrDefault("GLOMERS_JVM_OPTIONS", "").strip();
+    return PlainText.format(
+        "The nodes will start slowly, because no ahead-of-time cache was created%s. See %s.training.log.",
+        options.isEmpty() ? "" : " with GLOMERS_JVM_OPTIONS=" + quote(options), file);
   }
 
   private static String launcher(JvmCommand program, List<Path> jars) throws IOException {
