@@ -88,7 +88,7 @@ public final class KafkaChecker implements Checker {
       }
     }
     if (totalLength > MAX_TOTAL_LENGTH) {
-      warnOfHugeOffsets(highest, anomalies);
+      warnOfHugeOffsets(totalLength, anomalies);
     }
     List<Operation> sends =
         history.stream().filter(operation -> operation.function().equals("send")).toList();
@@ -113,12 +113,12 @@ public final class KafkaChecker implements Checker {
     return verdict.with(verdict.anomalies().stream().map(Anomaly::withLegend).toList());
   }
 
-  private static void warnOfHugeOffsets(long highest, AnomalyList anomalies) {
+  private static void warnOfHugeOffsets(double sum, AnomalyList anomalies) {
     anomalies.addWarning(
         HUGE_OFFSETS,
         () ->
             PlainText.format(
-                "the offsets reach %,d. Maelstrom's checker needs memory for every lower offset of each key, and can run out of it. Count each key's offsets from 0",
-                highest));
+                "the highest offsets of all keys add up to %,.0f, which exceeds %,.0f. Maelstrom's checker needs memory for every lower offset of each key, and can run out of it. Count each key's offsets from 0",
+                sum, MAX_TOTAL_LENGTH));
   }
 }

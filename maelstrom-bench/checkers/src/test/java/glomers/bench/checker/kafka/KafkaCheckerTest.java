@@ -44,6 +44,20 @@ class KafkaCheckerTest {
   }
 
   @Test
+  void the_warning_about_huge_offsets_names_the_sum_over_all_keys() {
+    Verdict verdict =
+        check(
+            """
+            0-1  p1 send k a -> 90000000
+            1-2  p1 send k b -> 120000000
+            2-3  p1 send l a -> 130000000
+            """);
+
+    assertThat(verdict.warnings().get(KafkaChecker.HUGE_OFFSETS))
+        .contains("add up to 250,000,000, which exceeds 200,000,000");
+  }
+
+  @Test
   void a_message_is_lost_if_polls_return_only_later_messages() {
     assertShows(
         """
