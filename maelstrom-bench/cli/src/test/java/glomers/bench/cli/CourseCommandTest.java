@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import glomers.bench.course.Challenge;
+import glomers.bench.engine.LimitClock;
+import glomers.bench.program.CommandLines;
 import glomers.bench.program.HostTools;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.Terminal;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -214,6 +217,22 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_failure_in_a_late_seed_is_counted_although_the_time_for_more_seeds_is_over()
+      throws IOException {
+    writeCounter(0, 43); // the first seed with that many additions is seed 19
+    String check =
+        "4 --simulate --node-count 1 --time-limit 1 --no-quick --no-shrink --no-store --runs 50 -C ";
+    // Time passes only for the thread that decides when the sample ends, so no run is cut short.
+    Thread caller = Thread.currentThread();
+    var nanos = new AtomicLong();
+    LimitClock clock =
+        () -> Thread.currentThread() == caller ? nanos.addAndGet(10_000_000_000L) : 0;
+
+    assertThat(BenchCli.run(CommandLines.split(check + repository), clock).out())
+        .contains("4 fails in the course's scenario", "intermittent  1 of 20 runs");
+  }
+
+  @Test
   void a_quick_run_that_fails_says_that_the_scenario_passes_also_in_a_table() throws IOException {
     writeCounter(0, 5);
     String options = " --simulate --node-count 1 --time-limit 1 --rate 3 --no-shrink --no-store";
@@ -304,6 +323,15 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_stricter_failure_in_the_last_challenge_does_not_finish_the_course() throws IOException {
+    solve("6c", "Txn.java");
+
+    assertThat(run("6c --simulate --time-limit 1 --no-shrink -- --step one-node").out())
+        .containsSubsequence("\nVALID  6c passes", "\n  stricter  ", "\n  next  ", "fix that first")
+        .doesNotContain("finished the course");
+  }
+
+  @Test
   void a_violation_of_stricter_rules_is_reported_but_fails_the_check_only_with_rules_all()
       throws IOException {
     solve("6b", "Txn.java");
@@ -316,7 +344,9 @@ final class CourseCommandTest {
             "--rules all --",
             "(stricter than Maelstrom)",
             "c0 → n0",
-            "\n  next  ");
+            "\n  next          a run broke a stricter rule, so fix that first",
+            "--rules all --")
+        .doesNotContain("challenge 6c");
     assertThat(course.status()).isZero();
     assertThat(run(String.format(Locale.ROOT, command, " --rules all")).status()).isEqualTo(1);
   }
