@@ -18,11 +18,13 @@ import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -52,12 +54,14 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
-  /** A call keeps a copy of its batch, so megabytes for each of many leaves must take turns. */
   private static final long MAX_BACKLOG_BYTES = 128 << 20;
 
   final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
   private final Map<String, List<JsonNode>> queueByNeighbor = new LinkedHashMap<>();
+
+  /** The neighbors that have acknowledged nothing since their latest batch was sent. */
+  private final Set<String> awaited = new HashSet<>();
 
   /** Creates a node with an empty queue for each of its neighbors in the star. */
   public BatchNode(Context context) {
@@ -99,13 +103,26 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
 
   private void round() {
     queueByNeighbor.forEach((neighbor, queue) -> {
-      while (!queue.isEmpty() && context.backlogBytes() < MAX_BACKLOG_BYTES) {
+      while (!queue.isEmpty() && hasRoomFor(neighbor)) {
         // The course's values always fit into one message, so new Batch(queue) would do.
         List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
-        context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
+        callUntilAcknowledged(neighbor, new Batch(batch));
         queue.subList(0, batch.size()).clear();
       }
     });
     context.after(ROUND, this::round);
+  }
+
+  private void callUntilAcknowledged(String neighbor, Batch batch) {
+    awaited.add(neighbor);
+    context.call(neighbor, batch, BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> awaited.remove(neighbor));
+  }
+
+  /**
+   * Limits the memory of the calls, each of which keeps a copy of its batch. Beyond the limit, a
+   * neighbor gets one batch per acknowledgement. The course's tests never reach the limit.
+   */
+  private boolean hasRoomFor(String neighbor) {
+    return context.backlogBytes() < MAX_BACKLOG_BYTES || !awaited.contains(neighbor);
   }
 }

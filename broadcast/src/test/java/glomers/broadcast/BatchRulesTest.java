@@ -116,7 +116,7 @@ final class BatchRulesTest {
   }
 
   @Test
-  void the_hub_holds_batches_back_while_its_calls_take_too_much_memory() {
+  void a_hub_whose_calls_take_too_much_memory_sends_only_to_leaves_that_acknowledge() {
     NodeDriver largeHub = driverOf("batch", "n0", /* nodes= */ 25);
     List<String> leaves = largeHub.context().peers();
     for (String sender : leaves) {
@@ -125,16 +125,16 @@ final class BatchRulesTest {
       IntStream.range(0, 1_500).forEach(_ -> value.addArray());
       largeHub.receiveCall(sender, new Batch(List.of(value)), BatchOk.class);
     }
-
     largeHub.advance(ROUND);
-    List<String> first = largeHub.takeSent().stream().map(NodeDriver.Sent::dest).toList();
-    assertThat(first).isNotEmpty().hasSizeLessThan(leaves.size());
+    assertThat(largeHub.takeSent()).map(NodeDriver.Sent::dest).isEqualTo(leaves);
 
-    first.forEach(receiver -> largeHub.receiveReply(receiver, new BatchOk()));
+    largeHub.receiveCall("n1", batchOf(1), BatchOk.class);
     largeHub.advance(ROUND);
-    assertThat(largeHub.takeSent())
-        .map(NodeDriver.Sent::dest)
-        .isEqualTo(leaves.subList(first.size(), leaves.size()));
+    assertThat(largeHub.takeSent()).isEmpty();
+
+    largeHub.receiveReply("n24", new BatchOk());
+    largeHub.advance(ROUND);
+    assertThat(largeHub.takeSent()).containsExactly(to("n24", batchOf(1)));
   }
 
   private static void broadcast(NodeDriver node, int... values) {
