@@ -158,24 +158,23 @@ public final class KeyValueStore<V> {
     try {
       V value = MAPPER.treeToValue(json, valueType);
       if (value == null) {
-        throw unreadable(key, "the value is " + json);
+        throw new IllegalStateException(unreadable(key, "the value is " + json));
       }
       return value;
     } catch (JacksonException e) {
-      throw unreadable(key, e.getOriginalMessage());
+      throw new IllegalStateException(unreadable(key, e.getOriginalMessage()), e);
     }
   }
 
-  private IllegalStateException unreadable(String key, String reason) {
-    return new IllegalStateException(
-        "cannot read the key '"
-            + key
-            + "' of "
-            + service
-            + " as "
-            + valueType.getSimpleName()
-            + ". Write and read a key with the same type. Cause: "
-            + reason);
+  private String unreadable(String key, String reason) {
+    return "cannot read the key '"
+        + key
+        + "' of "
+        + service
+        + " as "
+        + valueType.getSimpleName()
+        + ". Write and read a key with the same type. Cause: "
+        + reason;
   }
 
   private JsonNode toJson(V value) {

@@ -9,8 +9,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Tracks the memory of the calls that wait for a peer's reply. A request counts with the size of
- * its values as objects, which is at least twice that of its snapshot, because a call's callback
- * often holds those values as well. Not thread-safe.
+ * its values as objects, because a call's callback often holds those values. That estimate is at
+ * least twice the size of the request's snapshot. Not thread-safe.
  */
 final class Backlog {
 
