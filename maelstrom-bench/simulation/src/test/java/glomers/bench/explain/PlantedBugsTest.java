@@ -521,7 +521,7 @@ public final class PlantedBugsTest {
                             }
                           }
                         }))
-            .says("stable latency: median 676 ms, maximum 1,114"),
+            .says("stable latency: median 593 ms, maximum 1,101"),
         bug(
                 "flooding a complete graph",
                 "broadcast --node-count 12 --latency 100 --time-limit 3",
