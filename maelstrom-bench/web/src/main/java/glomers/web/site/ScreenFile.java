@@ -89,6 +89,7 @@ import org.commonmark.parser.Parser;
  *       failed-request} or {@code delay}.
  *   <li>The anomaly, such as {@code lost-write}. A valid run that exceeds a limit is {@code
  *       too-many-messages} or {@code too-slow}, and a script names its own kinds.
+ *   <li>{@code envelope} if a message has no valid receiver.
  *   <li>{@code rejection} if an unhandled rejection crashed a node, and {@code aborted} if a
  *       script's run ended early for another reason.
  * </ul>

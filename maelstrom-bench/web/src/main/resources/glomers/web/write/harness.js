@@ -34,8 +34,8 @@ class Harness {
   latencyMillis = 0;
 
   #Store;
-  /** @type {Map<string, StaleStore>} */
-  #stores = new Map();
+  /** @type {Map<string, Pick<StaleStore, "handle">>} */
+  #services = new Map();
   /** @type {Map<string, Life>} */
   #nodes = new Map();
   /** @type {string[]} */
@@ -91,7 +91,9 @@ class Harness {
   start(count, running) {
     Object.assign(this, { sent: [], held: [], holds: () => false, allowsCrash: false, latencyMillis: 0 });
     this.#names = Array.from({ length: count }, (_, index) => `n${index}`);
-    this.#stores = new Map(["seq-kv", "lin-kv", "lww-kv"].map((name) => [name, new this.#Store(name !== "seq-kv")]));
+    this.#services = new Map(["seq-kv", "lin-kv", "lww-kv"].map((name) => [name, new this.#Store(name !== "seq-kv")]));
+    let timestamp = 0;
+    this.#services.set("lin-tso", { handle: ({ body }) => (body.type === "ts" ? { type: "ts_ok", ts: timestamp++ } : this.#Store.refusal(body)) });
     this.#inFlight = [];
     this.#lines = [];
     this.#lineCount = 0;
@@ -123,7 +125,8 @@ class Harness {
    * @param {HarnessMessage} message
    */
   deliver({ src, dest, body }) {
-    const reply = this.#stores.get(dest)?.handle({ src, dest, body });
+    // As in the simulator, a service does not reply to an error.
+    const reply = body.type === "error" ? undefined : this.#services.get(dest)?.handle({ src, dest, body });
     if (reply) {
       this.#transmit({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id ?? null } });
     }
@@ -242,6 +245,21 @@ class Harness {
     this.#inFlight.push({ message, dueNanos: this.#nanos + this.latencyMillis * 1e6 });
   }
 
+  /**
+   * Fails the check if a node's message has no receiver, or no type. A service replies to a missing type with an error instead.
+   * @param {string} sender
+   * @param {HarnessMessage} message
+   */
+  #requireDeliverable(sender, { dest, body }) {
+    const isService = this.#services.has(dest);
+    if (!isService && !this.#names.includes(dest) && !/^c\d+$/.test(dest)) {
+      this.require(false, `${sender} sent a message to '${dest}', but there is no such node.`, "envelope");
+    }
+    if (isService ? !body : typeof body?.type !== "string") {
+      this.require(false, `${sender} sent ${JSON.stringify(body)} to ${dest}, a body without a type.`, "protocol");
+    }
+  }
+
   /** Describes the loop by the latest requests, and marks the one that is meant to make progress. */
   #failAsRunaway() {
     const requests = this.sent.filter(({ body }) => body.in_reply_to === undefined).slice(-Harness.#MAX_LAP);
@@ -297,9 +315,7 @@ class Harness {
     // As in the bench's budget, a large message counts as several.
     this.#work += lines.reduce((sum, { length }) => sum + 1 + length / 512, 1);
     for (const message of messages) {
-      if (typeof message.body?.type !== "string") {
-        this.require(false, `${name} sent ${JSON.stringify(message.body)} to ${message.dest}, a body without a type.`, "protocol");
-      }
+      this.#requireDeliverable(name, message);
       this.sent.push(message);
       if (message.dest === "c0") {
         this.#replies.set(message.body.in_reply_to, message.body);

@@ -4,7 +4,7 @@
 
 /**
  * A key-value service for a `Harness`. The bench's `seq-kv` is stale at random, whereas this store is always as stale as
- * sequential consistency allows. This class is copied into a worker as text.
+ * sequential consistency allows. Its errors match those of `Services.java`. This class is copied into a worker as text.
  */
 class StaleStore {
   /** @type {Map<string, string>[]} Every state so far, with keys and values as JSON. */
@@ -16,6 +16,14 @@ class StaleStore {
   /** @param {boolean} isLinearizable whether only the latest state is visible */
   constructor(isLinearizable) {
     this.#isLinearizable = isLinearizable;
+  }
+
+  /**
+   * Returns a service's reply to a request whose type is unknown or missing.
+   * @param {MessageBody} body
+   */
+  static refusal({ type }) {
+    return { type: "error", code: 10, text: `this service does not support the message type ${JSON.stringify(type) ?? ""}` };
   }
 
   /**
@@ -50,12 +58,18 @@ class StaleStore {
     if (body.type === "write") {
       return { reply: { type: "write_ok" }, written: JSON.stringify(body.value) };
     }
+    if (body.type !== "cas" && body.type !== "read") {
+      return { reply: StaleStore.refusal(body) };
+    }
     if (body.type === "cas" && (stored === undefined ? body.create_if_not_exists : stored === JSON.stringify(body.from))) {
       return { reply: { type: "cas_ok" }, written: JSON.stringify(body.to) };
     }
     if (stored === undefined) {
       return { reply: { type: "error", code: 20, text: "key does not exist" } };
     }
-    return { reply: body.type === "read" ? { type: "read_ok", value: JSON.parse(stored) } : { type: "error", code: 22, text: "the value differs" } };
+    if (body.type === "read") {
+      return { reply: { type: "read_ok", value: JSON.parse(stored) } };
+    }
+    return { reply: { type: "error", code: 22, text: `current value ${stored} is not ${JSON.stringify(body.from) ?? ""}` } };
   }
 }

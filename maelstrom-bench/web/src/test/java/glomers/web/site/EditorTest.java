@@ -72,7 +72,7 @@ final class EditorTest extends SharedBrowser {
       delimiter = '|',
       textBlock =
           """
-          4  | unhandled rejection | try/catch
+          4  | unhandled rejection | catch it
           1  | console.log         | use console.error
           3a | Set                 | [...set]
           """)

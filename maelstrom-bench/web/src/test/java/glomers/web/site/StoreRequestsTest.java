@@ -1,0 +1,128 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the tutorial says about a wrong request to a service. */
+final class StoreRequestsTest extends SharedBrowser {
+
+  /** A node that sends some requests in turn, and logs each result. */
+  private static final String REQUESTING_NODE =
+      """
+      const handlers = {
+        init: request => reply(request, { type: 'init_ok' }),
+        async echo(request) {
+          for (const [dest, body] of %s) {
+            const result = await rpc(dest, body, 10).catch(error => error);
+            console.error('result', JSON.stringify({ ...result, in_reply_to: undefined }));
+          }
+          reply(request, { type: 'echo_ok', echo: request.body.echo });
+        },
+      };
+      """;
+
+  private static final String ECHO_CASE =
+      """
+      harness.start(1);
+      harness.ask('n0', { type: 'echo', echo: 'hello' });
+      harness.require(false, 'The case shows its messages.', 'scenario');
+      """;
+
+  /** Moves that let the live cluster complete the echo. */
+  private static final String ECHO_MOVES = "ask~n0~echo~%22hello%22" + "/all".repeat(60);
+
+  @BeforeAll
+  void start() {
+    site.useOneWorker();
+  }
+
+  /** Plays the requests in the live cluster, which runs on the simulator. */
+  private void simulate(String requests) throws InterruptedException {
+    tutorial.open("1");
+    tutorial.write(REQUESTING_NODE.formatted(requests));
+    site.run("playProgram(true)");
+    tutorial.awaitCluster();
+    site.run("run.go(readMoves(%s))", ECHO_MOVES);
+  }
+
+  /** Runs the cluster's program in a test case, and returns one field of the result. */
+  private String runCase(String field) {
+    return site.run("bench.ask('cases', %s).then((reply) => reply[%s])", ECHO_CASE, field);
+  }
+
+  private static List<String> resultsIn(String transcript) {
+    return transcript.lines().filter(line -> line.startsWith("n0 # result")).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"seq-kv", "lin-kv", "lww-kv", "lin-tso"})
+  void a_service_replies_alike_in_a_test_case_and_in_the_simulator(String service)
+      throws InterruptedException {
+    simulate(
+        """
+        [
+          { type: 'CAS', key: 'k' }, { key: 'k' }, { type: 7 }, { type: null }, { type: 'error' },
+          { type: 'ts' }, { type: 'ts' }, { type: 'read', key: 'k' },
+          { type: 'write', key: 'k', value: 1 },
+          { type: 'Read', key: 'k' }, { key: 'k', from: 1, to: 2 },
+          { type: 'cas', key: 'k', from: 2, to: 3 }, { type: 'cas', key: 'k', form: 1, to: 3 },
+        ].map(body => ['%s', body])
+        """
+            .formatted(service));
+    List<String> simulated = resultsIn(site.run("run.view.kept.transcript"));
+
+    assertThat(simulated).hasSize(13).first().asString().contains("does not support", "CAS");
+    assertThat(resultsIn(runCase("transcript"))).isEqualTo(simulated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"seq_kv", "LIN-KV", "n1", "<b>kv</b>"})
+  void an_unknown_receiver_ends_a_test_case_as_it_ends_a_simulation(String receiver)
+      throws InterruptedException {
+    simulate("[['%s', { type: 'read', key: 'k' }]]".formatted(receiver));
+    String sentence = "n0 sent a message to '%s', but there is no such node.".formatted(receiver);
+
+    assertThat(site.text("#own .verdict")).contains(sentence);
+    assertThat(runCase("cause")).isEqualTo(sentence);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          compare-and-set | type: 'cas'               | type: 'CAS'               | does not support the message type "CAS"
+          compare-and-set | type: 'cas'               | typ: 'cas'                | does not support the message type
+          compare-and-set | type: 'read'              | type: 'get'               | does not support the message type "get"
+          compare-and-set | return await rpc('seq-kv' | return await rpc('seq_kv' | 'seq_kv', but there is no such node
+          stale-read      | type: 'write'             | type: 'Write'             | does not support the message type "Write"
+          stale-read      | return rpc('seq-kv'       | return rpc('seqkv'        | 'seqkv', but there is no such node
+          5b              | type: 'cas'               | type: 'CAS'               | does not support the message type "CAS"
+          5b              | type: 'read'              | type: 'raed'              | does not support the message type "raed"
+          5b              | 'lin-kv'                  | 'lin_kv'                  | 'lin_kv', but there is no such node
+          """)
+  void a_check_names_a_typo(String id, String part, String typo, String reason)
+      throws InterruptedException {
+    tutorial.playReplaced(id, part, typo);
+
+    assertThat(tutorial.check())
+        .contains("Goal not reached", reason, "Hint.")
+        .doesNotContain("key does not exist", "timed out");
+  }
+
+  @Test
+  void the_advice_on_a_rethrown_error_does_not_ask_for_the_try_block_that_is_there()
+      throws InterruptedException {
+    tutorial.playReplaced("compare-and-set", "create_if_not_exists: true,", "");
+
+    assertThat(tutorial.check())
+        .contains("key does not exist", "Fix the cause of the error", "do not throw it again")
+        .doesNotContain("try/catch");
+  }
+}
