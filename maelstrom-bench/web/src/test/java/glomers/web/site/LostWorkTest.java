@@ -124,6 +124,34 @@ final class LostWorkTest {
     assertThat(site.run("localStorage.getItem('glomers 1')")).startsWith("// mine");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2"})
+  void a_tab_that_could_not_save_keeps_the_program_of_another_tab(String screenOfNextEdit) {
+    type("// saved");
+    site.run(
+        """
+        void (localStorage.constructor.prototype.setItem = new Proxy(localStorage.setItem, {
+          apply(setItem, storage, words) {
+            if (globalThis.isFull) throw new DOMException("full", "QuotaExceededError");
+            setItem.apply(storage, words);
+          },
+        }))
+        """);
+    site.run("isFull = true");
+    type("// not saved");
+    type("// still not saved");
+    assertThat(earlierVersions("1")).as("this tab's own text").isEmpty();
+
+    site.run("isFull = false, localStorage.setItem('glomers 1', '// other tab')");
+    site.run("openScreen(screenAt(%s))", screenOfNextEdit);
+    type("// saved again");
+
+    assertThat(earlierVersions("1")).containsExactly("// other tab");
+    assertThat(site.run("localStorage.getItem('glomers versions 1')")).contains("// other tab");
+    assertThat(site.run("localStorage.getItem('glomers 1')"))
+        .isEqualTo(screenOfNextEdit.equals("1") ? "// saved again" : "// still not saved");
+  }
+
   @Test
   void opening_a_file_asks_first_and_keeps_the_replaced_program() {
     type("// mine");
