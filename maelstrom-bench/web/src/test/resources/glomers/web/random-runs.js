@@ -39,13 +39,18 @@ globalThis.playRandomRun = async (simulate, { program, step, nodeCount, seed, ma
     view = await simulate({ ...request, choices: [...view.choices, outlook.nextMove] });
   }
 
-  /** @type {(name: string, value: string) => boolean} */
-  const returns = (name, value) => kind.cells(view, readAt(view, name)).map(kind.label).includes(value);
+  /** @type {(name: string) => string[]} */
+  const returnedAt = (name) => kind.cells(view, readAt(view, name)).map(kind.label);
   /** @type {(status: string) => boolean} */
   const comesTrue = (status) => {
     const names = (/([^.]+) will (?:receive|converge)/.exec(status) ?? / at ([^.]+) if /.exec(status))[1];
-    const values = / will (?:receive|converge to|read) (.+?) (?:at|if) /.exec(status)[1];
-    return names.trim().split(/, | and /).every((name) => values.split(/, | and /).every((value) => returns(name, value)));
+    const [, list, anyOrder] = / will (?:receive|converge to|read) (.+?)(, in some order,)? (?:at|if) /.exec(status);
+    const values = list.split(/, | and /);
+    const isOrdered = program === "kafka" && !anyOrder;
+    return names.trim().split(/, | and /).every((name) => {
+      const returned = [...new Set(returnedAt(name))].filter((value) => values.includes(value));
+      return isOrdered ? returned.join() === values.join() : returned.length === values.length;
+    });
   };
   const promises = statuses.filter((status) => status.includes(" will "));
   const problems = promises.filter((status) => !comesTrue(status));

@@ -92,11 +92,27 @@ class Outlook {
     if (behind.length > 0) {
       const missing = behind.flatMap(this.#missingAt);
       const coming = this.#cellsAtEnd(behind[0]).filter((cell) => Outlook.#includes(missing, cell) && behind.every((name) => Outlook.#includes(this.#cellsAtEnd(name), cell)));
-      return this.isCertain && !this.isElecting && coming.length > 0 && `${kind.coming(listed(behind), list(coming))} if nothing else goes wrong.`;
+      const values = this.#areRacing(coming) ? `${list(coming.toSorted(this.#byLabel))}, in some order,` : list(coming);
+      return this.isCertain && !this.isElecting && coming.length > 0 && `${kind.coming(listed(behind), values)} if nothing else goes wrong.`;
     }
     const common = this.#cellsNow(view.nodes[0]).filter((cell) => view.nodes.every((name) => Outlook.#includes(this.#cellsNow(name), cell)));
     return this.open.length === 0 && common.length > 0 && kind.everywhere(list(common));
   }
+
+  /**
+   * Returns whether several of a log's entries are unacknowledged. Their order depends on the order of delivery, in which Next and
+   * the simulation may differ.
+   * @param {Cell[]} cells
+   */
+  #areRacing(cells) {
+    const { view } = this;
+    const values = cells.map(({ value }) => JSON.stringify(value));
+    const sends = view.asked.filter((request) => request.function === "send" && values.includes(JSON.stringify(/** @type {{ msg: unknown }} */ (request.input).msg)));
+    return sends.filter((request) => request.outcome !== "ok" || !isComplete(view, request)).length > 1;
+  }
+
+  /** @type {(first: Cell, second: Cell) => number} */
+  #byLabel = (first, second) => this.kind.label(first).localeCompare(this.kind.label(second), "en", { numeric: true });
 
   /** Names an open request, or else a recent request that does not succeed. */
   #describeRequest() {

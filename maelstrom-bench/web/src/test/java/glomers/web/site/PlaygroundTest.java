@@ -271,6 +271,18 @@ final class PlaygroundTest extends SharedBrowser {
     assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2 at");
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, n1, 1, 2", "n1, n1, 2, 1", "n0, n2, 1, 2"})
+  void the_status_claims_no_order_for_sends_that_race(
+      String firstNode, String secondNode, int firstValue, int secondValue) {
+    String send = "/ask~%s~send~{\"key\":\"k\",\"msg\":%d}";
+    play(
+        "kafka/lin-kv"
+            + send.formatted(firstNode, firstValue)
+            + send.formatted(secondNode, secondValue));
+    assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2, in some order, at");
+  }
+
   @Test
   void a_run_with_concurrent_writes_ends_when_the_nodes_agree() {
     play("txn-rw-register/last-writer/ask~n1~txn~[[\"w\",1,1]]/ask~n0~txn~[[\"w\",1,2]]/all");
