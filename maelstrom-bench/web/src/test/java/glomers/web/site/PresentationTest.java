@@ -112,6 +112,26 @@ final class PresentationTest {
     assertThat(Double.parseDouble(site.run(bottom + " + scrollY"))).isLessThan(650);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"3b", "3c", "5b"})
+  void on_a_phone_the_arrows_and_the_text_of_a_replay_need_no_scrolling_sideways(String screen)
+      throws Exception {
+    site.browser.emulate(390, 664, true, false);
+    var tutorial = new TutorialPage(site);
+    tutorial.open(screen);
+    tutorial.check();
+    tutorial.awaitReplay();
+    site.click("Go to the cluster");
+
+    var arrows = tutorial.page().locator("#own .diagram .timeline > svg").boundingBox();
+    assertThat(arrows.x)
+        .isPositive()
+        .isEqualTo(tutorial.page().locator("#own .column-names").boundingBox().x);
+    assertThat(arrows.x + arrows.width).isLessThan(390);
+    assertThat(site.run("cluster.diagram.box.scrollWidth - cluster.diagram.box.clientWidth"))
+        .isEqualTo("0");
+  }
+
   /** Also takes the README's pictures, and writes them to the folder {@code target}. */
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
