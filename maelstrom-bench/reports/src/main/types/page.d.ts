@@ -73,7 +73,6 @@ interface View {
   step: string;
   nodeCount: number;
   nodes: string[];
-  neighbours: Record<string, string[]>;
   down: string[];
   cut: string[];
   hasDisk: boolean;

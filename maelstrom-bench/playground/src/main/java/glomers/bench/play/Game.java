@@ -26,7 +26,6 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunChecker;
-import glomers.bench.workload.Topologies;
 import glomers.core.node.Hardship;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Durability;
@@ -127,13 +126,6 @@ final class Game {
 
   List<String> nodes() {
     return beginning.options().nodes();
-  }
-
-  /** Returns each node's neighbours in Maelstrom's topology; empty if the workload has none. */
-  Map<String, List<String>> neighbours() {
-    return workload().equals("broadcast")
-        ? Topologies.neighbours(beginning.options().data().topology(), nodes())
-        : Map.of();
   }
 
   String workload() {

@@ -303,7 +303,6 @@ public final class PlayApp {
     view.put("hasDisk", hasDisk(request, step));
     view.put("canStore", canStore(game));
     view.put("nodes", game.nodes());
-    view.put("neighbours", game.neighbours());
     view.put("services", services(record, now.nanos()));
     view.put("down", now.down());
     view.put("cut", now.cut());

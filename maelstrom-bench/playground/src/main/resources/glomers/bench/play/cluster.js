@@ -87,7 +87,7 @@ const PLACES = [
   [[14, 38], [50, 15], [86, 38], [28, 78], [72, 78]],
 ];
 
-/** Draws a cluster: nodes, who is near whom, and what is under way. Messages and nodes can be clicked. */
+/** Draws a cluster: nodes, the links in use, and what is under way. Messages and nodes can be clicked. */
 class Board {
   constructor(run, raft) {
     this.run = run;
@@ -126,19 +126,13 @@ class Board {
   // ------------------------------------------------------------------------------------------------ between nodes
 
   lines() {
-    const { view, scene } = this.run;
-    const { nodes, neighbours, cut } = view;
+    const { scene } = this.run;
     const line = (from, to, look) => {
       const [[x1, y1], [x2, y2]] = [this.placeOf(from), this.placeOf(to)];
       return svgElement("line", { class: look, "data-ends": [from, to].sort().join(), x1: `${x1}%`, y1: `${y1}%`, x2: `${x2}%`, y2: `${y2}%` });
     };
-    const ways = nodes.flatMap((one, i) => nodes.slice(i + 1).map((other) => [one, other]));
-    const isNear = ([one, other]) => neighbours[one]?.includes(other) ?? true;
-    const isCut = ([one, other]) => cut.includes(one) || cut.includes(other);
-    const toServices = scene.sent.filter(({ message }) => !nodes.includes(message.dest));
     return [
-      ...[...Map.groupBy(toServices, ({ name }) => name.subject).values()].map(([{ message }]) => line(message.src, message.dest, "way")),
-      ...ways.filter((way) => isNear(way) && (isCut(way) || !usesOnlyServices(view))).map((way) => line(...way, isCut(way) ? "cut" : "way")),
+      ...scene.links.map(({ ends, isCut }) => line(...ends, isCut ? "cut" : "way")),
       ...this.missed().map(({ message }) => line(message.src, message.dest, "missed")),
       ...scene.messages.map(({ message }) => line(message.src, message.dest, "flying")),
     ];

@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported placeMessages, starPosition, usesOnlyServices */
+/* exported placeMessages, starPosition */
 
 /** @typedef {{ x: number, y: number, width: number, height: number }} Box a rectangle, given by its center */
 

@@ -26,6 +26,17 @@ class Scene {
     this.messages = flying.length <= Scene.#MAX_MESSAGES ? flying : firstOfEachLink.slice(0, Scene.#MAX_MESSAGES);
   }
 
+  /** The links on which a message has been sent. A program may ignore Maelstrom's topology, so only its messages show the links that it uses. */
+  get links() {
+    const { nodes, cut } = this.view;
+    const pairs = this.sent.map(({ message }) => [message.src, message.dest].sort());
+    return [...new Map(pairs.map((ends) => [ends.join(), ends])).values()].map((ends) => ({
+      ends,
+      // A partition does not cut off services.
+      isCut: ends.every((name) => nodes.includes(name)) && ends.some((name) => cut.includes(name)),
+    }));
+  }
+
   /** A sentence about the messages in flight that are not drawn; empty if there are none. */
   get omission() {
     const count = this.view.flyingCount - this.messages.length;

@@ -80,8 +80,6 @@ async function askCluster(worker, screen, request) {
   if (view.problem) {
     return view;
   }
-  // The tutorial's programs ignore the suggested topology, so the cluster draws all links.
-  view.neighbours = {};
   const { verdict } = view;
   verdict.reason = verdict.reason.split(/[\n␊]/)[0];
   if (!view.replay && verdict.kinds.some((kind) => screen.ignores.includes(kind))) {

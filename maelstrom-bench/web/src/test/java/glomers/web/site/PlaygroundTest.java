@@ -283,6 +283,43 @@ final class PlaygroundTest extends SharedBrowser {
     assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2, in some order, at");
   }
 
+  /** Returns the ends of the cluster's lines that match a selector. */
+  private String links(String selector) {
+    return site.run(
+        "[...document.querySelectorAll(%s)].map((line) => line.dataset.ends).sort().join(' ')",
+        ".board " + selector);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "broadcast~5/batch; 3; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/star; 1; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/hub; 3; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~4/batch; 3; n0,n1 n0,n2 n0,n3",
+        "broadcast~4/flood; 1; n0,n1 n0,n2 n1,n3 n2,n3",
+        "broadcast~5/list; 1; ''"
+      })
+  void the_cluster_draws_the_links_that_have_carried_a_message(
+      String step, int waits, String links) {
+    play(step + "/ask~n1~broadcast~1/all" + "/wait/all/all".repeat(waits));
+    assertThat(links("line.way")).isEqualTo(links);
+  }
+
+  @Test
+  void a_partition_is_drawn_at_its_node_and_on_its_links_except_those_to_services() {
+    play("broadcast~5/batch/ask~n1~broadcast~1/wait/all/all/wait/all/all/cut~n1");
+    assertThat(links("line.cut")).isEqualTo("n0,n1");
+
+    play("g-counter/seq-kv/ask~n1~add~1/cut~n1");
+    assertThat(links("line.cut")).isEmpty();
+    assertThat(links("line.way")).isEqualTo("n1,seq-kv");
+    String ring = "getComputedStyle(document.querySelector(%s), '::before').borderStyle";
+    assertThat(site.run(ring, "[data-node=n1]")).isEqualTo("dotted");
+    assertThat(site.run(ring, "[data-node=n0]")).isEqualTo("none");
+  }
+
   @Test
   void a_run_with_concurrent_writes_ends_when_the_nodes_agree() {
     play("txn-rw-register/last-writer/ask~n1~txn~[[\"w\",1,1]]/ask~n0~txn~[[\"w\",1,2]]/all");
