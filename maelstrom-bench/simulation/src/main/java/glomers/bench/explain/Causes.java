@@ -85,14 +85,20 @@ final class Causes {
   private final Plan plan;
   private final List<Disturbance> disturbances;
   private final Function<Plan, Trial> experiment;
+  private final KeptFaults kept;
   private final Map<Plan, Trial> trials = new HashMap<>();
 
-  Causes(FailureQueries failed, List<Disturbance> disturbances, Function<Plan, Trial> experiment) {
+  Causes(
+      FailureQueries failed,
+      List<Disturbance> disturbances,
+      Function<Plan, Trial> experiment,
+      KeptFaults kept) {
     this.failed = failed;
     this.run = failed.recorded();
     this.plan = run.record().plan().orElseThrow();
     this.disturbances = disturbances;
     this.experiment = experiment;
+    this.kept = kept;
   }
 
   /**
@@ -174,44 +180,49 @@ final class Causes {
   // ---------------------------------------------------------------------------------------- faults
 
   private Optional<Explanation> faults() {
-    List<DecisionName> decisions = plan.named(Set.of(Kind.LOSS, Kind.COPY));
-    int faults = plan.faults().size();
+    List<DecisionName> decisions =
+        KeptFaults.messageFaults(plan).stream()
+            .filter(name -> !kept.decisions().contains(name))
+            .toList();
+    int faults = plan.faults().size() - kept.spans().size();
     String condition =
         faults + decisions.size() > 1
             ? "Without these faults"
             : faults == 1
                 ? "Without this fault"
-                : plan.named(Set.of(Kind.LOSS)).isEmpty()
+                : decisions.stream().noneMatch(name -> name.kind() == Kind.LOSS)
                     ? "Without the duplicate"
                     : "If that message arrives";
     // The faults are worth describing even if they cannot be confirmed as the cause.
-    return passing(plan.withFaults(List.of()).without(decisions))
+    return passing(kept.applyTo(plan))
         .flatMap(control ->
             describeFaults().map(fact -> confirmed(fact, condition, control).orElse(fact)));
   }
 
   private Optional<Explanation> describeFaults() {
-    List<Message> cut = messages(one -> one.fate() == Fate.CUT);
-    List<Message> lost = messages(one -> one.fate() == Fate.LOST);
+    Set<Long> keptLosses = kept.messageIds(Kind.LOSS, run.record().messages());
+    Set<Long> keptCopies = kept.messageIds(Kind.COPY, run.record().messages());
+    List<Message> cut =
+        messages(one -> one.fate() == Fate.CUT && !kept.hasPartitionAt(one.endNanos()));
+    List<Message> lost = messages(one -> one.fate() == Fate.LOST && !keptLosses.contains(one.id()));
     List<Message> retries = messages(one -> one.isCopy() && one.involvesClient());
-    List<Message> duplicates = messages(one -> one.isCopy() && !one.involvesClient());
+    List<Message> duplicates =
+        messages(one -> one.isCopy() && !one.involvesClient() && !keptCopies.contains(one.id()));
+    List<FaultEvent> removed =
+        run.record().faults().stream().filter(one -> one.isStart() && !kept.includes(one)).toList();
     List<FaultEvent> starts =
-        run.record().faults().stream()
-            .filter(one -> one.isStart() && (cut.isEmpty() || !one.isPartition()))
-            .toList();
+        removed.stream().filter(one -> cut.isEmpty() || !one.isPartition()).toList();
 
     List<String> sentences = new ArrayList<>();
     List<Event> events = new ArrayList<>();
-    if (starts.size() > MAX_NAMED) {
+    if (starts.size() > MAX_NAMED && kept.spans().isEmpty()) {
       sentences.add(format("The run had %s.", count(plan.faults().size(), "fault")));
     } else {
       starts.forEach(start -> sentences.add(describe(start)));
       starts.forEach(start -> events.add(new Event.Fault(start)));
     }
     String partitions =
-        run.record().faults().stream().filter(one -> one.isStart() && one.isPartition()).count() > 1
-            ? "partitions"
-            : "a partition";
+        removed.stream().filter(FaultEvent::isPartition).count() > 1 ? "partitions" : "a partition";
     describe(cut, partitions + " dropped", sentences, events);
     describe(lost, "the network lost", sentences, events);
     describeSilence(Stream.concat(cut.stream(), lost.stream()).toList(), sentences, events);

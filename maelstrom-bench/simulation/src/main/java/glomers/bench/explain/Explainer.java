@@ -70,11 +70,22 @@ public final class Explainer {
       RunRecord original,
       Function<Plan, Trial> experiment,
       boolean isMinimal) {
+    return tested(verdict, record, original, experiment, isMinimal, KeptFaults.NONE);
+  }
+
+  /** Searches for the cause of a failure as above, but does not suspect some of the faults. */
+  public static RunVerdict tested(
+      RunVerdict verdict,
+      RunRecord record,
+      RunRecord original,
+      Function<Plan, Trial> experiment,
+      boolean isMinimal,
+      KeptFaults kept) {
     FailureQueries failed =
         new FailureQueries(new RecordQueries(record), verdict.anomalies(), original);
     List<Disturbance> all = Disturbance.in(failed.recorded());
     Optional<Explanation> recorded = Facts.find(failed);
-    Optional<Explanation> cause = new Causes(failed, all, experiment).find(recorded);
+    Optional<Explanation> cause = new Causes(failed, all, experiment, kept).find(recorded);
     // With processes there is time for only some experiments, so they rule out no suspect.
     boolean isUntested = cause.isEmpty() && record.plan().orElseThrow().clock() == Clock.REAL;
     Optional<Explanation> fact = isUntested ? Facts.untested(failed) : recorded;
