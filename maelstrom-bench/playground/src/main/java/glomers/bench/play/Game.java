@@ -3,6 +3,7 @@ package glomers.bench.play;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
+import glomers.bench.explain.KeptFaults;
 import glomers.bench.explain.Trial;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Latency;
@@ -172,21 +173,29 @@ final class Game {
 
   /** Explains a run, and tests the cause of a failure by experiment. */
   CheckedRun explained(CheckedRun run, boolean isMinimal) {
+    return explained(run, isMinimal, this::trial, KeptFaults.NONE);
+  }
+
+  /** Explains a run with experiments that keep some of its faults. */
+  CheckedRun explained(
+      CheckedRun run, boolean isMinimal, Function<Plan, Trial> experiment, KeptFaults kept) {
     if (run.record().isRunaway()) { // each experiment would use up the budget of work again
       RunSpec test = RunSpec.of(run.record().plan().orElseThrow(), program);
       RunRecord located = OriginReplay.addOrigins(run.record(), test);
       return new CheckedRun(located, Explainer.explained(run.verdict(), located));
     }
-    Function<Plan, Trial> experiment =
-        plan -> {
-          RunRecord variant = run(plan, program);
-          return Trial.of(RunChecker.check(variant, true, _ -> {}).validity(), variant);
-        };
     return run.verdict().validity().isFailure()
         ? new CheckedRun(
             run.record(),
-            Explainer.tested(run.verdict(), run.record(), run.record(), experiment, isMinimal))
+            Explainer.tested(
+                run.verdict(), run.record(), run.record(), experiment, isMinimal, kept))
         : run;
+  }
+
+  /** Runs and checks a variant of a failing plan. */
+  Trial trial(Plan plan) {
+    RunRecord variant = run(plan, program);
+    return Trial.of(RunChecker.check(variant, true, _ -> {}).validity(), variant);
   }
 
   /** Runs a plan and records its messages. */
@@ -230,6 +239,19 @@ final class Game {
     return choice.act().hardship.stream().allMatch(promises::tolerates)
         && (choice.act() != Act.KILL || !neverKilled().contains(choice.node()))
         && (choice.act() != Act.LOSE || choice.message().stream().allMatch(this::isAmongNodes));
+  }
+
+  /** Names the kind of fault that a choice injects, as narrowly as {@link #isPromised} decides. */
+  String nameOfFault(Choice choice) {
+    boolean isKindTolerated = choice.act().hardship.stream().allMatch(promises::tolerates);
+    return switch (choice.act()) {
+      case KILL -> isKindTolerated ? "a crash of " + choice.node() : "crashes";
+      case LOSE -> isKindTolerated ? "lost messages to or from a service" : "lost messages";
+      case TWICE -> "duplicates";
+      case CUT -> "partitions";
+      case ARRIVE, ALL, WAIT, ASK, REPLAY ->
+          throw new IllegalArgumentException(choice + " is not a fault");
+    };
   }
 
   /** Returns the nodes whose crash the program does not tolerate, although it tolerates others. */
@@ -287,10 +309,13 @@ final class Game {
    * program claims.
    */
   boolean isPromiseBroken(List<Choice> choices, GameState broken) {
-    boolean hasKills = choices.stream().anyMatch(choice -> choice.act() == Act.KILL);
-    return choices.stream().allMatch(this::isPromised)
-        && (!hasKills
-            || moment(broken.plan().withOptions(promised(true)), Set.of(), Set.of()).isBroken());
+    return choices.stream().allMatch(this::isPromised) && !isWithinLimitsOfKills(broken.plan());
+  }
+
+  /** Returns whether a failing plan meets the weaker guarantees that hold when nodes crash. */
+  boolean isWithinLimitsOfKills(Plan failing) {
+    return failing.faults().stream().anyMatch(span -> span.kind() == NemesisKind.KILL)
+        && !moment(failing.withOptions(promised(true)), Set.of(), Set.of()).isBroken();
   }
 
   // ----------------------------------------------------------------------------------- one choice

@@ -247,7 +247,8 @@ public final class PlayApp {
             .mapToObj(count -> game.after(choices.subList(0, count)))
             .toList();
     GameState now = moments.getLast();
-    CheckedRun run = game.explained(now.run(), false);
+    Blame blame = new Blame(game, choices, moments);
+    CheckedRun run = blame.explainedRun();
     List<Operation> asked = run.record().history().stream().filter(one -> !one.isFinal()).toList();
 
     Map<String, Object> view = cluster(request, steps, step, game, now, asked);
@@ -256,7 +257,9 @@ public final class PlayApp {
         "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
     view.put("ends", ends(game, now));
     view.put("sight", ObservedState.of(game, now));
-    view.put("verdict", verdict(kind(game, choices, now), run, now.nanos(), now.failsLater()));
+    view.put(
+        "verdict", verdict(kind(game, choices, now, blame), run, now.nanos(), now.failsLater()));
+    view.put("untolerated", blame.untolerated());
     view.put("kept", kept(request, now.plan(), run));
     return view;
   }
@@ -407,7 +410,7 @@ public final class PlayApp {
       boolean isPassed,
       boolean isForecast) {}
 
-  private static String kind(Game game, List<Choice> choices, GameState now) {
+  private static String kind(Game game, List<Choice> choices, GameState now, Blame blame) {
     if (!now.isBroken()) {
       return choices.stream().anyMatch(choice -> choice.act() == Act.ASK) ? "valid" : "open";
     }
@@ -415,9 +418,10 @@ public final class PlayApp {
         || now.run().verdict().decisiveAnomaly().isEmpty()) {
       return "calm";
     }
-    return game.isPromiseBroken(choices, now)
-        ? "broken"
-        : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
+    if (!blame.untolerated().isEmpty()) {
+      return "unpromised";
+    }
+    return game.isWithinLimitsOfKills(blame.promisedPlan()) ? "limited" : "broken";
   }
 
   private static Verdict verdict(String kind, CheckedRun run, long nowNanos, boolean isForecast) {

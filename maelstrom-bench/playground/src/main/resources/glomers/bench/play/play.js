@@ -16,7 +16,7 @@ const LESSONS = JSON.parse(byId("lessons").textContent);
 
 /** What a program does not promise, or Maelstrom does not ask for. */
 const RESERVATIONS = {
-  unpromised: () => "This solution does not claim to tolerate that fault.",
+  unpromised: ({ untolerated }) => `This solution does not claim to tolerate ${untolerated.join(" or ")}.`,
   limited: ({ limitsOfKills }) => `This solution gives a weaker guarantee when nodes crash: ${limitsOfKills}.`,
 };
 

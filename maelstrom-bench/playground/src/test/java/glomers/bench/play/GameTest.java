@@ -64,7 +64,7 @@ final class GameTest {
     }
   }
 
-  private static Game game(String workload, String... arguments) {
+  static Game game(String workload, String... arguments) {
     return new Game(
         ProgramSource.of(Nodes.programOf(PROGRAMS.get(workload), arguments)),
         TestOptions.defaults(workload, 3),

@@ -283,6 +283,20 @@ final class PlaygroundTest extends SharedBrowser {
     assertThat(site.text(".verdict")).startsWith("Clients will read 1 and 2, in some order, at");
   }
 
+  @Test
+  void the_verdict_names_only_the_fault_without_which_the_run_passes() {
+    play(
+        "broadcast/batch/ask~n0~broadcast~1/wait/lose~n0:n1.0/all/all/wait/all/all/kill~n2/kill~n2");
+    assertThat(site.text(".verdict"))
+        .contains("n2 was killed", "Without this fault", "does not claim to tolerate crashes.")
+        .doesNotContain("network lost");
+    assertThat(site.run("cluster.figure.dataset.look")).isEqualTo("limit");
+
+    play("broadcast/flood/kill~n2/kill~n2/ask~n0~broadcast~1/lose~n0:n1.0");
+    assertThat(site.text(".verdict")).contains("network lost").doesNotContain("killed", "claim");
+    assertThat(site.run("cluster.figure.dataset.look")).isEqualTo("bad");
+  }
+
   /** Returns the ends of the cluster's lines that match a selector. */
   private String links(String selector) {
     return site.run(
