@@ -122,15 +122,12 @@ final class Blame {
     return List.of();
   }
 
-  /**
-   * Puts back each fault of a cause with which the run still passes. The fault of the breaking move
-   * needs no experiment, because the states before and after that move show its effect.
-   */
+  /** Puts back each fault of a cause with which the run still passes. */
   private List<Fault> narrowed(List<Fault> candidate) {
     List<Fault> needed = candidate;
     for (Fault fault : candidate) {
       List<Fault> fewer = select(needed, other -> other != fault);
-      if (fault.move() != breakingMove && passesWithout(fewer)) {
+      if (passesWithout(fewer)) {
         needed = fewer;
       }
     }

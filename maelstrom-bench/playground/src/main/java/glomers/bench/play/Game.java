@@ -305,8 +305,8 @@ final class Game {
   }
 
   /**
-   * Returns whether the run still fails if it is checked only against the guarantees that the
-   * program claims.
+   * Returns whether a run has only faults that the program claims to tolerate, and fails even by
+   * the program's own guarantees. Unlike {@link Blame}, it runs no experiment on the faults.
    */
   boolean isPromiseBroken(List<Choice> choices, GameState broken) {
     return choices.stream().allMatch(this::isPromised) && !isWithinLimitsOfKills(broken.plan());

@@ -16,13 +16,18 @@ final class BlameTest {
 
   /**
    * Plays moves such as {@code kill n2}, which must end in a failure. A move about a message names
-   * a link, and applies to its oldest message in flight.
+   * a link, and applies to its oldest message in flight. The move {@code again n2} sends the first
+   * request again, to n2.
    */
   private static Blame play(String workload, String step, String moves) {
     Game game = GameTest.game(workload, "--step", step);
     List<Choice> choices = new ArrayList<>();
     for (String move : moves.split(", ")) {
-      choices.add(choice(move.split(" "), game.after(choices)));
+      String[] words = move.split(" ");
+      choices.add(
+          words[0].equals("again")
+              ? choice(new String[] {"ask", words[1]}, game.after(List.of()))
+              : choice(words, game.after(choices)));
     }
     List<GameState> moments =
         IntStream.rangeClosed(0, choices.size())
@@ -68,6 +73,14 @@ final class BlameTest {
 
     assertThat(causeOf(blame)).isEqualTo("n2 was killed. Without this fault, the same run passes.");
     assertThat(blame.untolerated()).containsExactly("crashes");
+  }
+
+  @Test
+  void the_fault_that_first_broke_the_run_is_not_named_once_it_is_repaired() {
+    String moves = "ask n0, wait, all, all, kill n2, kill n2, kill n1, kill n1, again n2";
+
+    assertThat(causeOf(play("broadcast", "batch", moves)))
+        .isEqualTo("n1 was killed. Without this fault, the same run passes.");
   }
 
   @Test
