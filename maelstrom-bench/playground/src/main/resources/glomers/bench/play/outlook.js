@@ -108,7 +108,7 @@ class Outlook {
     const { view } = this;
     const values = cells.map(({ value }) => JSON.stringify(value));
     const sends = view.asked.filter((request) => request.function === "send" && values.includes(JSON.stringify(/** @type {{ msg: unknown }} */ (request.input).msg)));
-    return sends.filter((request) => request.outcome !== "ok" || !isComplete(view, request)).length > 1;
+    return new Set(values).size > 1 && sends.filter((request) => request.outcome !== "ok" || !isComplete(view, request)).length > 1;
   }
 
   /** @type {(first: Cell, second: Cell) => number} */

@@ -6,8 +6,8 @@
 class SequenceDiagram {
   /** The width in pixels below which the diagram's columns move closer together. */
   static #NARROW_PIXELS = 620;
-  /** The width in pixels below which the columns are as close as their names allow. */
-  static #PHONE_PIXELS = 400;
+  /** The screens on which the columns are as close as their names allow. */
+  static #PHONE = "(max-width: 40rem)";
   /** The room that remains above and below the current line. */
   static #MARGIN_PIXELS = 30;
 
@@ -22,7 +22,7 @@ class SequenceDiagram {
     const { box } = this;
     const { scrollTop } = box;
     const marked = lines.map((line, index) => (index === current ? { ...line, look: `${line.look ?? ""} current` } : line));
-    const columnPixels = box.clientWidth < SequenceDiagram.#PHONE_PIXELS ? 24 : box.clientWidth < SequenceDiagram.#NARROW_PIXELS ? 34 : 72;
+    const columnPixels = box.clientWidth >= SequenceDiagram.#NARROW_PIXELS ? 72 : matchMedia(SequenceDiagram.#PHONE).matches ? 24 : 34;
     const timeline = new Timeline(marked, columnPixels);
     timeline.items.forEach((item, index) => item.addEventListener("click", () => onSelect(index)));
     box.replaceChildren(timeline.box);

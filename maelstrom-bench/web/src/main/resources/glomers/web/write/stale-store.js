@@ -4,7 +4,7 @@
 
 /**
  * A key-value service for a `Harness`. The bench's `seq-kv` is stale at random, whereas this store is always as stale as
- * sequential consistency allows. Its errors match those of `Services.java`. This class is copied into a worker as text.
+ * sequential consistency allows. It words its errors as `Services.java` does. This class is copied into a worker as text.
  */
 class StaleStore {
   /** @type {Map<string, string>[]} Every state so far, with keys and values as JSON. */
