@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -48,8 +47,6 @@ public final class KeyValueStore<V> {
 
   /** The last-write-wins store: its clocks disagree, so acknowledged writes may be lost. */
   public static final String LAST_WRITE_WINS = "lww-kv";
-
-  private static final JsonMapper MAPPER = JsonMapper.shared();
 
   private final Context context;
   private final String service;
@@ -126,6 +123,10 @@ public final class KeyValueStore<V> {
    * Sets a key if its current value is the expected one. The outcome {@code Known(false)} means
    * that the value differed and the key is unchanged.
    *
+   * <p>The service compares JSON, in which a set is an array. A {@code Set} from {@link #read}
+   * keeps its stored order, so it matches. A value whose constructor reorders the set, as {@code
+   * Set.copyOf} does, may never match: copy the set into a {@code LinkedHashSet} instead.
+   *
    * <p>The {@link #LAST_WRITE_WINS} store cannot create a key by compare-and-set. If it reports
    * that a key to be created is missing, this method falls back to a plain write. If two nodes do
    * that concurrently, the last write wins, as with any update to that store.
@@ -156,7 +157,7 @@ public final class KeyValueStore<V> {
 
   private V fromJson(String key, JsonNode json) {
     try {
-      V value = MAPPER.treeToValue(json, valueType);
+      V value = StoredValues.fromJson(json, valueType);
       if (value == null) {
         throw new IllegalStateException(unreadable(key, "the value is " + json));
       }
@@ -179,7 +180,7 @@ public final class KeyValueStore<V> {
 
   private JsonNode toJson(V value) {
     // Converting a tree could normalize its numbers, and it would no longer equal the stored value.
-    return value instanceof JsonNode json ? json : MAPPER.valueToTree(value);
+    return value instanceof JsonNode json ? json : StoredValues.toJson(value);
   }
 
   private static <T extends Reply, U> Outcome<U> outcome(

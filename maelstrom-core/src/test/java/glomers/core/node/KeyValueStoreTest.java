@@ -17,8 +17,13 @@ import glomers.core.node.KeyValueStore.Outcome.Known;
 import glomers.core.node.KeyValueStore.Outcome.Unknown;
 import glomers.core.testing.ForwardingContext;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -108,6 +113,34 @@ final class KeyValueStoreTest {
     network.answer(new ErrorReply(ErrorCode.KEY_DOES_NOT_EXIST, "not found"));
 
     assertThat(network.request).isEqualTo(new Write(KEY, JsonMapper.shared().readTree("[1]")));
+  }
+
+  record Sets(
+      Set<String> names,
+      HashSet<Long> numbers,
+      Set<DayOfWeek> days,
+      Map<String, List<Set<Integer>>> nested) {}
+
+  @Test
+  void a_compare_and_set_expects_the_sets_that_were_read_in_their_stored_order() {
+    JsonNode stored =
+        JsonMapper.shared()
+            .readTree(
+                """
+                {"names": ["c", "a", "b"], "numbers": [3, 1, 2], "days": ["FRIDAY", "MONDAY"],
+                 "nested": {"k": [[2, 1]]}}
+                """);
+    var sets = new KeyValueStore<>(network, KeyValueStore.SEQUENTIAL, Sets.class);
+
+    sets.read(
+        "sum",
+        read -> {
+          Optional<Sets> old = ((Known<Optional<Sets>>) read).value();
+          sets.compareAndSet("sum", old, old.orElseThrow(), _ -> {});
+        });
+    network.answer(new ReadOk(stored));
+
+    assertThat(((CompareAndSet) network.request).from()).hasToString(stored.toString());
   }
 
   @Test
