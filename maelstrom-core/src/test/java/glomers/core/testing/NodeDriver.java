@@ -14,6 +14,7 @@ import glomers.core.node.Options;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Platform;
 import glomers.core.runtime.disk.Disk;
+import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.MessageCodec;
 import java.io.ByteArrayOutputStream;
@@ -261,7 +262,14 @@ public class NodeDriver {
   private Sent typed(Message<?> message) {
     boolean isToPeer = init.nodeIds().contains(message.dest());
     Message<?> received = isToPeer ? ((Inbound.Delivered) overTheWire(message)).message() : message;
-    return new Sent(received.dest(), received.body());
+    return new Sent(received.dest(), readBack(received.body()));
+  }
+
+  /** Returns a snapshot as the record from which it was made, and any other body unchanged. */
+  private Body readBack(Body body) {
+    return body instanceof EncodedBody encoded
+        ? codec.bodies().bind(encoded.json(), 0, encoded.json().length, encoded.originalClass())
+        : body;
   }
 
   private <R extends Request, P extends PeerMessage> NodeProgram<R, P> observed(
@@ -313,7 +321,7 @@ public class NodeDriver {
     public void transmit(Message<?> message) {
       disk.sync();
       if (message.inReplyTo().isPresent()) {
-        repliesByMsgId.get(message.inReplyTo()).add(message.body());
+        repliesByMsgId.get(message.inReplyTo()).add(readBack(message.body()));
         return;
       }
       sent.add(typed(message));

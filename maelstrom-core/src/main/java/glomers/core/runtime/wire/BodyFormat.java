@@ -152,7 +152,7 @@ public final class BodyFormat {
   public EncodedBody snapshot(Body body) {
     return body instanceof EncodedBody encoded
         ? encoded
-        : new EncodedBody(MessageTypes.nameOf(body), keysOf(body), List.of());
+        : new EncodedBody(body, keysOf(body), List.of());
   }
 
   private byte[] keysOf(Body body) {

@@ -120,8 +120,7 @@ public final class Databind {
     try (hidden) {
       writer.writeValue(hidden, new Keys(body));
     }
-    return new EncodedBody(
-        MessageTypes.nameOf(body), json.toByteArray(), hidden.losses(binder, mayBeReadAsOtherType));
+    return new EncodedBody(body, json.toByteArray(), hidden.losses(binder, mayBeReadAsOtherType));
   }
 
   /** Wraps a body to omit its {@code type}, even if its family has its own {@code JsonTypeInfo}. */

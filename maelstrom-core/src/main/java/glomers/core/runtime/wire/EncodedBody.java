@@ -1,5 +1,6 @@
 package glomers.core.runtime.wire;
 
+import glomers.core.message.Body;
 import glomers.core.message.PeerMessage;
 import java.util.Arrays;
 import java.util.List;
@@ -12,10 +13,12 @@ import java.util.List;
 public final class EncodedBody implements PeerMessage {
   final String type;
   final byte[] json;
+  private final Class<? extends Body> originalClass;
   private final List<String> losses;
 
-  EncodedBody(String type, byte[] json, List<String> losses) {
-    this.type = type;
+  EncodedBody(Body original, byte[] json, List<String> losses) {
+    this.type = MessageTypes.nameOf(original);
+    this.originalClass = original.getClass();
     this.json = json;
     this.losses = losses;
   }
@@ -23,6 +26,11 @@ public final class EncodedBody implements PeerMessage {
   /** Returns the body's fields as a JSON object. The caller must not change the array. */
   public byte[] json() {
     return json;
+  }
+
+  /** Returns the class of the body that was serialized. */
+  public Class<? extends Body> originalClass() {
+    return originalClass;
   }
 
   /** Describes each class whose data would not arrive, and the remedy. */
