@@ -46,6 +46,19 @@ public interface Context {
   void reply(Message<?> request, Body body);
 
   /**
+   * Passes a {@linkplain #snapshotOfReply snapshot} of the next reply to a request to an observer,
+   * whichever code sends that reply. This includes the error reply that an exception causes. A
+   * {@link ReplyCache} uses this method to learn what the node has sent.
+   */
+  void observeReply(Message<?> request, Consumer<Body> observer);
+
+  /**
+   * Returns an immutable copy of a reply, to pass to {@link #reply} later. The copy is serialized,
+   * so only the copy of an {@link glomers.core.message.ErrorReply} can be inspected.
+   */
+  Body snapshotOfReply(Body reply);
+
+  /**
    * Sends a request to another node or a service, and retries until a reply arrives or the policy
    * gives up (<em>at-least-once</em> delivery). Every attempt has the same {@code msg_id}, so a
    * receiver with a {@link ReplyCache} applies the request only once. Duplicate replies are

@@ -4,6 +4,7 @@ import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,6 +22,9 @@ import java.util.Optional;
  * evicts the least recently active senders when it holds more than 65,536 in total. Cached replies
  * occupy at most {@link #MAX_BYTES} of the heap, or the size of the latest reply if that is larger.
  * A duplicate whose reply was evicted is not executed again, and gets error 0, <em>timeout</em>.
+ *
+ * <p>The cache keeps a snapshot of the reply that the node has sent, whichever code has sent it.
+ * The node may therefore change the collections in a request or a reply afterwards.
  *
  * <p>An error is cached like any other reply, so a delayed duplicate of a refused request cannot
  * take effect. A node remembers only its own refusals, and only until it restarts or evicts them.
@@ -64,12 +68,17 @@ public final class ReplyCache {
   /** Oldest first. */
   private final LinkedHashMap<RequestId, CachedReply> replies = new LinkedHashMap<>();
 
+  /**
+   * The message for which each handler ran. Its ID cannot be computed again, because the handler
+   * may have changed it. The references are weak, because requests may be large.
+   */
+  private final Map<RequestId, WeakReference<Message<?>>> handled = new HashMap<>();
+
   private int requestCount;
   private long replyBytes;
 
-  // The request whose handler is running, so that its fingerprint is computed only once.
-  private Message<?> current;
-  private Optional<RequestId> currentId = Optional.empty();
+  /** The request to which {@link #reply} is replying, or null. */
+  private RequestId replyingTo;
 
   /** Creates an empty cache that remembers the last 512 requests of each sender. */
   public ReplyCache(Context context) {
@@ -93,34 +102,53 @@ public final class ReplyCache {
    * Runs the handler unless the request is a duplicate. A duplicate of a completed request gets the
    * cached reply. A duplicate of a request in progress is ignored, since a reply will follow.
    *
-   * @param handler executes the request and calls {@link #reply}, now or later. If it throws, the
-   *     resulting error reply is cached, because the request may have taken effect in part
+   * @param handler executes the request and replies, now or later, with {@link #reply}, with {@link
+   *     Context#reply} or by throwing an exception. The error reply to an exception is cached too,
+   *     because the request may have taken effect in part
    */
   public void once(Message<?> request, Runnable handler) {
     Optional<RequestId> id = idOf(request);
-    if (id.isPresent() && !admit(id.get())) {
-      if (sessions.get(request.src()).isCompleted(id.get())) {
-        CachedReply cached = replies.get(id.get());
-        context.reply(request, cached == null ? EVICTED : cached.body());
-      }
-      return;
-    }
-    current = request;
-    currentId = id;
-    try {
+    if (id.isEmpty()) {
       handler.run();
-    } catch (RuntimeException e) {
-      id.ifPresent(failed -> complete(failed, RequestFailed.replyFor(e)));
-      throw e;
-    } finally {
-      current = null;
+    } else if (admit(id.get())) {
+      execute(request, id.get(), handler);
+    } else if (sessions.get(request.src()).isCompleted(id.get())) {
+      context.reply(request, cachedReply(id.get()));
     }
   }
 
-  /** Sends a reply and caches it. */
+  private void execute(Message<?> request, RequestId id, Runnable handler) {
+    handled.put(id, new WeakReference<>(request));
+    context.observeReply(
+        request,
+        reply -> {
+          // A sender that reuses a msg_id can have several requests that wait for this reply.
+          if (replyingTo == null || replyingTo.equals(id)) {
+            complete(id, reply);
+          }
+        });
+    try {
+      handler.run();
+    } catch (RuntimeException e) {
+      // The runtime sends this error only if the running code works for this request.
+      offer(id, RequestFailed.replyFor(e));
+      throw e;
+    }
+  }
+
+  /**
+   * Sends a reply, like {@link Context#reply}. If the request has already been answered with an
+   * error, such as a timeout, later retries get this reply instead, unless it is a timeout too.
+   */
   public void reply(Message<?> request, Body body) {
-    idOf(request).ifPresent(id -> complete(id, body));
-    context.reply(request, body);
+    Optional<RequestId> id = idOf(request);
+    replyingTo = id.orElse(null);
+    try {
+      context.reply(request, body);
+    } finally {
+      replyingTo = null;
+    }
+    id.ifPresent(answered -> offer(answered, body));
   }
 
   /** Returns whether {@link #once} would treat a request as a duplicate. */
@@ -129,9 +157,20 @@ public final class ReplyCache {
     return session != null && idOf(request).filter(session.requests::containsKey).isPresent();
   }
 
-  /** Returns a request's ID, or nothing if it has no {@code msg_id}. */
+  /**
+   * Returns a request's ID, or nothing if it has no {@code msg_id}. The ID stays the same if the
+   * handler in {@link #once} changes the request.
+   */
   public Optional<RequestId> idOf(Message<?> request) {
-    return request == current ? currentId : RequestId.of(request, context);
+    Session session = sessions.get(request.src());
+    if (session != null && request.msgId().isPresent()) {
+      RequestId latest = session.latestByMsgId.get(request.msgId().getAsLong());
+      WeakReference<Message<?>> message = handled.get(latest);
+      if (message != null && message.get() == request) {
+        return Optional.of(latest);
+      }
+    }
+    return RequestId.of(request, context);
   }
 
   /** Records that a request was executed before a restart. A retry gets error 0. */
@@ -143,7 +182,7 @@ public final class ReplyCache {
   /** Records that a request was executed before a restart. A retry gets the given reply. */
   public void restore(RequestId id, Body reply) {
     admit(id);
-    complete(id, reply);
+    complete(id, context.snapshotOfReply(reply));
   }
 
   /** Returns the IDs of the completed requests, in the order in which to {@link #restore} them. */
@@ -174,13 +213,30 @@ public final class ReplyCache {
     return true;
   }
 
-  private void complete(RequestId id, Body reply) {
+  /** Caches a reply that the runtime may not have sent. It replaces only an error. */
+  private void offer(RequestId id, Body reply) {
+    Session session = sessions.get(id.client());
+    if (session == null || !session.requests.containsKey(id)) {
+      return;
+    }
+    boolean isTimeout = reply instanceof ErrorReply error && error.is(ErrorCode.TIMEOUT);
+    if (!session.isCompleted(id) || cachedReply(id) instanceof ErrorReply && !isTimeout) {
+      complete(id, context.snapshotOfReply(reply));
+    }
+  }
+
+  private Body cachedReply(RequestId id) {
+    CachedReply cached = replies.get(id);
+    return cached == null ? EVICTED : cached.body();
+  }
+
+  private void complete(RequestId id, Body snapshot) {
     Session session = sessions.get(id.client());
     if (session == null || !session.markCompleted(id)) {
       return;
     }
     evictReply(id);
-    CachedReply cached = new CachedReply(reply, context.heapBytes(reply));
+    CachedReply cached = new CachedReply(snapshot, context.heapBytes(snapshot));
     replies.put(id, cached);
     replyBytes += cached.heapBytes();
     while (replyBytes > MAX_BYTES && replies.size() > 1) {
@@ -229,6 +285,7 @@ public final class ReplyCache {
       while (requests.size() > size) {
         RequestId oldest = requests.pollFirstEntry().getKey();
         latestByMsgId.remove(oldest.msgId(), oldest);
+        handled.remove(oldest);
         evictReply(oldest);
         requestCount--;
       }

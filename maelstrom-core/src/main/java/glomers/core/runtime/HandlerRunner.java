@@ -11,6 +11,7 @@ import glomers.core.node.RequestFailed;
 import glomers.core.runtime.wire.MessageEncoder;
 import java.io.UncheckedIOException;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +33,7 @@ final class HandlerRunner {
   private final TimerQueue timers;
   private final NodeLog log;
   private final RecentRequests recent = new RecentRequests();
+  private final ReplyObservers observers = new ReplyObservers();
 
   /** The request that the running handler, timer or callback works for, or null. */
   private OpenRequest current;
@@ -136,6 +138,22 @@ final class HandlerRunner {
     }
   }
 
+  /** Implements {@link Context#observeReply}. */
+  void observeReply(Message<?> request, Consumer<Body> observer) {
+    if (request.msgId().isPresent()) {
+      observers.add(request.src(), request.msgId(), observer);
+    }
+  }
+
+  /** Implements {@link Context#snapshotOfReply}. */
+  Body snapshotOfReply(Body reply) {
+    try {
+      return reply instanceof ErrorReply ? reply : platform.codec().bodies().snapshot(reply);
+    } catch (MessageEncoder.TooLarge e) {
+      return errorFor(e);
+    }
+  }
+
   /** Replies to the message that is being handled, unless its handler has replied already. */
   void replyIfWaiting(Message<?> message, Body body) {
     if (message == openPeerCall || requestType.isInstance(message.body())) {
@@ -161,12 +179,22 @@ final class HandlerRunner {
     if (inReplyTo.isEmpty()) {
       return;
     }
+    boolean isObserved = observers.isObserved(dest, inReplyTo);
+    Body sent = isObserved ? snapshotOfReply(body) : body;
     try {
-      platform.transmit(new Message<>(self, dest, body, OptionalLong.empty(), inReplyTo));
+      platform.transmit(new Message<>(self, dest, sent, OptionalLong.empty(), inReplyTo));
     } catch (MessageEncoder.TooLarge e) {
-      // The error is indefinite, because the request may have taken effect.
-      transmit(dest, inReplyTo, new ErrorReply(ErrorCode.CRASH, "cannot reply: " + e.getMessage()));
+      transmit(dest, inReplyTo, errorFor(e));
+      return;
     }
+    if (isObserved) {
+      observers.report(dest, inReplyTo, sent);
+    }
+  }
+
+  /** Returns an indefinite error, because the request may have taken effect. */
+  private static ErrorReply errorFor(MessageEncoder.TooLarge e) {
+    return new ErrorReply(ErrorCode.CRASH, "cannot reply: " + e.getMessage());
   }
 
   /** Returns whether the node has sent fewer replies than it has received requests. */

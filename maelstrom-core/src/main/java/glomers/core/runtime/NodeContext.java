@@ -75,6 +75,17 @@ final class NodeContext implements Context {
   }
 
   @Override
+  public void observeReply(Message<?> request, Consumer<Body> observer) {
+    requireNodeThread("context.observeReply");
+    handlers.observeReply(request, observer);
+  }
+
+  @Override
+  public Body snapshotOfReply(Body reply) {
+    return handlers.snapshotOfReply(reply);
+  }
+
+  @Override
   public void send(String dest, Body body) {
     requireNodeThread("context.send");
     platform.transmit(new Message<>(self, dest, prepare(dest, body)));

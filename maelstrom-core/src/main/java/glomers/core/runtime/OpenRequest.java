@@ -22,8 +22,12 @@ public final class OpenRequest {
   boolean isAnsweredByOwnWork;
 
   OpenRequest(Message<?> request) {
-    this.src = request.src();
-    this.msgId = request.msgId();
+    this(request.src(), request.msgId());
+  }
+
+  OpenRequest(String src, OptionalLong msgId) {
+    this.src = src;
+    this.msgId = msgId;
   }
 
   /** Returns whether the node has replied to every delivery of the request. */

@@ -3,23 +3,46 @@ package glomers.core.node;
 import static glomers.core.testing.Errors.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.Body;
-import glomers.core.message.CounterVerbs.Add;
-import glomers.core.message.CounterVerbs.AddOk;
-import glomers.core.message.CounterVerbs.ReadOk;
+import glomers.core.message.EchoVerbs.EchoOk;
 import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.message.Request;
+import glomers.core.runtime.wire.MessageEncoder;
 import glomers.core.testing.ForwardingContext;
+import glomers.core.testing.NodeDriver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.StringNode;
 
+/**
+ * Tests the cache in the real runtime, which sends its replies and turns exceptions into errors.
+ */
 final class ReplyCacheTest {
+
+  @JsonTypeName("add")
+  record Add(List<Long> deltas) implements Request {}
+
+  @JsonTypeName("pull")
+  record Pull() implements PeerMessage {}
+
+  @JsonTypeName("ok")
+  record Ok(List<Long> values) implements Reply {}
+
+  private static final Ok OK = new Ok(List.of(7L));
+  private static final ErrorReply TIMEOUT = new ErrorReply(ErrorCode.TIMEOUT, "too slow");
+  private static final Duration LATER = Duration.ofSeconds(1);
 
   // The documented limits.
   private static final int REQUESTS_PER_SENDER = 512;
@@ -29,22 +52,39 @@ final class ReplyCacheTest {
   private static final Message<Add> SECOND = request("c1", /* msgId= */ 2);
   private static final Message<Add> THIRD = request("c1", /* msgId= */ 3);
 
-  private final List<Body> sent = new ArrayList<>();
+  /** The node's handler of requests and peer messages. */
+  private Consumer<Message<?>> handler;
+
   private long bytesPerReply = 1;
   private long executions;
   private int fingerprints;
 
-  private final Context context =
-      new ForwardingContext(null) {
-        @Override
-        public void reply(Message<?> request, Body body) {
-          sent.add(body);
-        }
+  private final NodeDriver node =
+      new NodeDriver(
+          NodeProgram.of(
+              Add.class,
+              Pull.class,
+              (Context _) ->
+                  new Node<Add, Pull>() {
+                    @Override
+                    public void onRequest(Message<Add> request) {
+                      handler.accept(request);
+                    }
 
+                    @Override
+                    public void onPeerMessage(Message<Pull> message) {
+                      handler.accept(message);
+                    }
+                  }),
+          "n0",
+          /* nodes= */ 2);
+
+  private final Context context =
+      new ForwardingContext(node.context()) {
         @Override
         public long fingerprint(Body body) {
           fingerprints++;
-          return ((Add) body).delta();
+          return super.fingerprint(body);
         }
 
         @Override
@@ -78,36 +118,181 @@ final class ReplyCacheTest {
 
   @Test
   void a_request_without_a_msg_id_is_never_a_duplicate() {
-    var request = new Message<>("c1", "n0", new Add(1));
-    replyTo(request);
+    var request = new Message<>("c1", "n0", new Add(List.of(1L)));
+    executes(request);
 
     assertThat(executes(request)).isTrue();
   }
 
   @Test
   void a_duplicate_of_a_request_in_progress_is_ignored_until_the_reply_exists() {
-    cache.once(FIRST, () -> {});
+    Message<?> waiting = start(FIRST);
     assertThat(cache.isDuplicate(FIRST)).isTrue();
     assertThat(executes(FIRST)).isFalse();
-    assertThat(sent).isEmpty();
+    assertThat(node.repliesTo(FIRST)).isEmpty();
 
-    cache.once(SECOND, () -> cache.reply(FIRST, new AddOk()));
-    assertThat(replyTo(FIRST)).isEqualTo(new AddOk());
+    deliver(SECOND, _ -> cache.reply(waiting, OK));
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @ParameterizedTest(name = "from {0}")
+  @ValueSource(strings = {"c1", "n1"})
+  void a_duplicate_gets_what_the_reply_held_when_it_was_sent(String sender) {
+    Message<?> call = callFrom(sender);
+    List<Long> queue = new ArrayList<>(OK.values());
+    deliver(
+        call,
+        request -> {
+          cache.reply(request, new Ok(queue));
+          queue.clear();
+        });
+
+    assertThat(replyTo(call)).isEqualTo(OK);
+  }
+
+  @ParameterizedTest(name = "from {0}")
+  @ValueSource(strings = {"c1", "n1"})
+  void a_reply_through_the_context_is_cached(String sender) {
+    Message<?> call = callFrom(sender);
+    deliver(call, request -> context.after(LATER, () -> context.reply(request, OK)));
+    node.advance(LATER);
+
+    assertThat(replyTo(call)).isEqualTo(OK);
+  }
+
+  @ParameterizedTest(name = "from {0}")
+  @ValueSource(strings = {"c1", "n1"})
+  void a_definite_error_is_final(String sender) {
+    var refusal = new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "full");
+    deliver(callFrom(sender), _ -> fail(refusal));
+
+    assertThat(replyTo(callFrom(sender))).isEqualTo(refusal.toReply());
   }
 
   @Test
-  void a_definite_error_is_final() {
-    var refusal = new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "full");
-    failWith(refusal);
+  void a_request_whose_handler_crashed_is_not_executed_again() {
+    deliver(FIRST, _ -> fail(new IllegalStateException("half done")));
+
+    assertError(replyTo(FIRST), ErrorCode.CRASH);
+  }
+
+  @Test
+  void the_error_of_a_timer_or_a_callback_is_cached() {
+    var refusal = new RequestFailed(ErrorCode.ABORT, "aborted");
+    var store = new KeyValueStore<>(context, KeyValueStore.LINEARIZABLE, Long.class, LATER);
+    deliver(FIRST, _ -> context.after(LATER, () -> fail(refusal)));
+    deliver(SECOND, _ -> store.write("sum", 1L, _ -> fail(refusal)));
+    node.advance(LATER);
+
+    assertThat(replyTo(FIRST)).isEqualTo(refusal.toReply());
+    assertThat(replyTo(SECOND)).isEqualTo(refusal.toReply());
+  }
+
+  @Test
+  void the_error_of_a_handler_that_ran_during_other_work_is_cached() {
+    var refusal = new RequestFailed(ErrorCode.ABORT, "aborted");
+    deliver(callFrom("n1"), _ -> cache.once(FIRST, () -> fail(refusal)));
 
     assertThat(replyTo(FIRST)).isEqualTo(refusal.toReply());
   }
 
   @Test
-  void a_request_whose_handler_crashed_is_not_executed_again() {
-    failWith(new IllegalStateException("half done"));
+  void a_handler_may_change_its_request_and_reply_later() {
+    Message<?> waiting = start(FIRST);
+    ((Add) waiting.body()).deltas().clear();
+    assertThat(cache.idOf(waiting)).contains(idOf(FIRST));
 
-    assertError(replyTo(FIRST), ErrorCode.CRASH);
+    cache.reply(waiting, TIMEOUT);
+    assertThat(replyTo(FIRST)).isEqualTo(TIMEOUT);
+
+    cache.reply(waiting, OK);
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_late_result_replaces_a_timeout_for_later_retries() {
+    Message<?> waiting = start(FIRST);
+    context.reply(waiting, TIMEOUT);
+    List<Long> values = new ArrayList<>(OK.values());
+    cache.reply(waiting, new Ok(values));
+    values.clear();
+
+    assertThat(node.repliesTo(FIRST)).containsExactly(TIMEOUT);
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_reply_that_is_not_sent_replaces_no_result() {
+    deliver(
+        FIRST,
+        request -> {
+          cache.reply(request, OK);
+          cache.reply(request, TIMEOUT);
+          cache.reply(request, new Ok(List.of()));
+          fail(new RequestFailed(ErrorCode.ABORT, "too late"));
+        });
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_late_timeout_does_not_replace_a_definite_error() {
+    var conflict = new ErrorReply(ErrorCode.TXN_CONFLICT, "conflict");
+    Message<?> waiting = start(FIRST);
+    cache.reply(waiting, conflict);
+    cache.reply(waiting, TIMEOUT);
+
+    assertThat(replyTo(FIRST)).isEqualTo(conflict);
+  }
+
+  @Test
+  void two_nested_caches_both_answer_a_retry() {
+    var inner = new ReplyCache(context);
+    deliver(FIRST, request -> inner.once(request, () -> inner.reply(request, OK)));
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+
+    cache = inner;
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_reply_that_a_wrapper_of_the_context_drops_is_still_cached() {
+    cache =
+        new ReplyCache(
+            new ForwardingContext(context) {
+              private int replies;
+
+              @Override
+              public void reply(Message<?> request, Body body) {
+                if (replies++ > 0) {
+                  super.reply(request, body);
+                }
+              }
+            });
+    deliver(FIRST, request -> cache.reply(request, OK));
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void concurrent_requests_with_one_msg_id_keep_their_own_replies() {
+    Message<?> older = start(FIRST);
+    Message<?> newer = start(withOtherContent(FIRST));
+    cache.reply(older, OK);
+    cache.reply(newer, new Ok(List.of()));
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+    assertThat(replyTo(withOtherContent(FIRST))).isEqualTo(new Ok(List.of()));
+  }
+
+  @Test
+  void a_reply_that_is_too_large_to_send_is_cached_as_its_error() {
+    var huge = new EchoOk(StringNode.valueOf("x".repeat(MessageEncoder.MAX_MESSAGE_BYTES)));
+    deliver(FIRST, request -> cache.reply(request, huge));
+    Body error = node.replyTo(FIRST);
+
+    assertError(error, ErrorCode.CRASH);
+    assertThat(replyTo(FIRST)).isEqualTo(error);
   }
 
   @Test
@@ -185,7 +370,7 @@ final class ReplyCacheTest {
     cache = new ReplyCache(context, 2 * REQUESTS_IN_TOTAL);
     Message<Add> ofIdleSender = request("c2", /* msgId= */ 1);
     replyTo(FIRST);
-    cache.once(ofIdleSender, () -> {});
+    start(ofIdleSender);
     replyTo(FIRST); // a retry counts as activity
     sendRequests("c3", REQUESTS_IN_TOTAL - 2);
     assertThat(cache.isDuplicate(ofIdleSender)).isTrue();
@@ -194,8 +379,8 @@ final class ReplyCacheTest {
     assertThat(cache.isDuplicate(ofIdleSender)).isFalse();
     assertThat(cache.isDuplicate(FIRST)).isTrue();
 
-    cache.reply(ofIdleSender, new AddOk());
-    assertThat(sent.getLast()).as("a forgotten sender still gets its reply").isEqualTo(new AddOk());
+    cache.reply(ofIdleSender, OK);
+    assertThat(node.repliesTo(ofIdleSender)).as("a forgotten sender's reply").contains(OK);
 
     replyTo(request("c3", REQUESTS_IN_TOTAL));
     replyTo(request("c3", REQUESTS_IN_TOTAL + 1));
@@ -225,31 +410,33 @@ final class ReplyCacheTest {
   void replaced_replies_and_those_of_forgotten_requests_take_no_room() {
     bytesPerReply = ReplyCache.MAX_BYTES / 2;
     Body oldest = replyTo(request("c2", /* msgId= */ 1));
-    replyTo(FIRST);
-    cache.reply(FIRST, new AddOk());
-    cache.once(SECOND, () -> {});
+    deliver(FIRST, request -> cache.reply(request, TIMEOUT));
+    cache.reply(FIRST, OK);
+    start(SECOND);
     replyTo(withOtherContent(FIRST)); // forgets FIRST and SECOND
-    cache.reply(SECOND, new AddOk());
+    cache.reply(SECOND, OK);
 
     assertThat(replyTo(request("c2", /* msgId= */ 1))).isEqualTo(oldest);
   }
 
   @Test
   void a_restored_request_gets_its_stored_reply_or_else_an_indefinite_error() {
-    cache.restore(idOf(FIRST), new AddOk());
+    List<Long> values = new ArrayList<>(OK.values());
+    cache.restore(idOf(FIRST), new Ok(values));
     cache.restore(idOf(SECOND));
+    values.clear();
 
-    assertThat(replyTo(FIRST)).isEqualTo(new AddOk());
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
     assertError(replyTo(SECOND), ErrorCode.TIMEOUT);
   }
 
   @Test
   void restoring_a_request_in_progress_completes_it() {
-    cache.once(FIRST, () -> {});
+    start(FIRST);
 
-    cache.restore(idOf(FIRST), new AddOk());
+    cache.restore(idOf(FIRST), OK);
 
-    assertThat(replyTo(FIRST)).isEqualTo(new AddOk());
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
   }
 
   @Test
@@ -257,36 +444,56 @@ final class ReplyCacheTest {
     replyTo(request("c2", /* msgId= */ 1));
     cache.restore(idOf(FIRST));
     replyTo(SECOND);
-    cache.once(THIRD, () -> {});
+    start(THIRD);
 
     assertThat(cache.snapshot())
         .containsExactly(idOf(request("c2", /* msgId= */ 1)), idOf(FIRST), idOf(SECOND));
   }
 
   private static Message<Add> request(String client, long msgId) {
-    return new Message<>(client, "n0", new Add(1), OptionalLong.of(msgId), OptionalLong.empty());
+    return new Message<>(
+        client, "n0", new Add(List.of(1L)), OptionalLong.of(msgId), OptionalLong.empty());
   }
 
   private static Message<Add> withOtherContent(Message<Add> request) {
-    return new Message<>(request.src(), "n0", new Add(2), request.msgId(), OptionalLong.empty());
+    return new Message<>(
+        request.src(), "n0", new Add(List.of(2L)), request.msgId(), OptionalLong.empty());
   }
 
   private RequestId idOf(Message<Add> request) {
     return cache.idOf(request).orElseThrow();
   }
 
+  /** Returns a client's request or a peer's call. */
+  private static Message<?> callFrom(String sender) {
+    return sender.startsWith("c")
+        ? request(sender, /* msgId= */ 1)
+        : new Message<>(sender, "n0", new Pull(), OptionalLong.of(1), OptionalLong.empty());
+  }
+
+  /** Delivers a request to a handler inside {@code once}. */
+  private void deliver(Message<?> request, Consumer<Message<?>> execution) {
+    handler = received -> cache.once(received, () -> execution.accept(received));
+    node.resubmit(request);
+  }
+
+  /** Delivers a request to a handler that does not reply, and returns the node's own copy. */
+  private Message<?> start(Message<?> request) {
+    List<Message<?>> received = new ArrayList<>();
+    deliver(request, received::add);
+    return received.getFirst();
+  }
+
   /** Delivers a request, and returns whether its handler ran. Every execution has another reply. */
-  private boolean executes(Message<Add> request) {
+  private boolean executes(Message<?> request) {
     long before = executions;
-    cache.once(request, () -> cache.reply(request, new ReadOk(++executions)));
+    deliver(request, received -> cache.reply(received, new Ok(List.of(0L, ++executions))));
     return executions > before;
   }
 
-  private Body replyTo(Message<Add> request) {
-    sent.clear();
+  private Body replyTo(Message<?> request) {
     executes(request);
-    assertThat(sent).hasSize(1);
-    return sent.getFirst();
+    return node.replyTo(request);
   }
 
   private void sendRequests(String client, int count) {
@@ -295,11 +502,7 @@ final class ReplyCacheTest {
     }
   }
 
-  private void failWith(RuntimeException failure) {
-    Runnable handler =
-        () -> {
-          throw failure;
-        };
-    assertThatThrownBy(() -> cache.once(FIRST, handler)).isSameAs(failure);
+  private static void fail(RuntimeException failure) {
+    throw failure;
   }
 }

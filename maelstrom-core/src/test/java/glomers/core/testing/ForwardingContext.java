@@ -54,6 +54,16 @@ public class ForwardingContext implements Context {
   }
 
   @Override
+  public void observeReply(Message<?> request, Consumer<Body> observer) {
+    real.observeReply(request, observer);
+  }
+
+  @Override
+  public Body snapshotOfReply(Body reply) {
+    return real.snapshotOfReply(reply);
+  }
+
+  @Override
   public <T extends Body> void call(
       String dest,
       Body request,

@@ -29,7 +29,7 @@ public final class PeerBodies {
    * @throws IllegalArgumentException if the body cannot be written
    */
   public Body ofReply(Body body) {
-    return hasCodec(body) ? body : encode(body, true);
+    return body instanceof EncodedBody || hasCodec(body) ? body : encode(body, true);
   }
 
   /**
