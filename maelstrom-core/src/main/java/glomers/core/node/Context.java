@@ -95,6 +95,8 @@ public interface Context {
    *     have one. A program can replace a single record with a sealed interface that the record
    *     implements, and still open its old journals
    * @param stored receives each stored record, in the order in which they were written
+   * @throws IllegalStateException if the node has a disk, and has already opened its {@link
+   *     #archive}
    */
   <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored);
 

@@ -161,6 +161,10 @@ final class NodeContext implements Context {
       }
       return Journal.none();
     }
+    if (blocks != null) {
+      throw new IllegalStateException(
+          "the node has opened its archive before its journal, so the archive would not survive a restart. Call context.journal before context.archive");
+    }
     disk = platform.disk(options.text(Journal.OPTION, ""), self + ".journal");
     return new JournalFile<>(disk, self, type, stored, platform::log);
   }

@@ -1,18 +1,29 @@
 package glomers.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.EchoVerbs;
+import glomers.core.message.KeyValueVerbs;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Archive;
 import glomers.core.node.Context;
 import glomers.core.node.Journal;
+import glomers.core.node.KeyValueStore;
+import glomers.core.node.KeyValueStore.Outcome;
 import glomers.core.node.NodeProgram;
 import glomers.core.testing.NodeDriver;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Tests that the context connects a node to its platform's network, clocks and disk. */
 final class NodeContextTest {
@@ -94,6 +105,48 @@ final class NodeContextTest {
     node.disk().sync();
     node.restart();
     assertThat(node.replayed()).isEmpty();
+  }
+
+  @Test
+  void a_node_with_a_data_folder_cannot_open_its_archive_before_its_journal() {
+    NodeProgram<?, ?> archiveFirst =
+        NodeProgram.of(
+            EchoVerbs.Request.class,
+            (Context context) -> {
+              context.archive(Note.class);
+              context.journal(Note.class, _ -> {});
+              return _ -> {};
+            });
+
+    assertThatThrownBy(() -> new NodeDriver(archiveFirst, "n0", 1, Journal.OPTION, "data"))
+        .hasMessageContaining("Call context.journal before context.archive");
+    assertThatNoException().isThrownBy(() -> new NodeDriver(archiveFirst, "n0", 1));
+  }
+
+  @Test
+  void a_retried_call_to_a_service_appears_in_the_driver_as_its_record() {
+    NodeDriver node = start();
+    var store = new KeyValueStore<>(node.context(), KeyValueStore.SEQUENTIAL, Long.class);
+    var read = NodeDriver.to("seq-kv", new KeyValueVerbs.Read(StringNode.valueOf("sum")));
+    List<Outcome<Optional<Long>>> outcomes = new ArrayList<>();
+
+    store.read("sum", outcomes::add);
+    assertThat(node.takeSent(KeyValueVerbs.Read.class)).containsExactly(read);
+
+    node.receiveReply(read, new KeyValueVerbs.ReadOk(LongNode.valueOf(7)));
+    assertThat(outcomes).containsExactly(new Outcome.Known<>(Optional.of(7L)));
+  }
+
+  @Test
+  void a_small_long_node_arrives_as_an_int_node() {
+    NodeDriver node = start();
+    JsonNode sent = LongNode.valueOf(7);
+
+    node.context().send("n1", new EchoVerbs.Echo(sent));
+
+    assertThat(node.takeSentTo("n1", EchoVerbs.Echo.class).getFirst().echo())
+        .isEqualTo(IntNode.valueOf(7))
+        .isNotEqualTo(sent);
   }
 
   @Test
