@@ -81,7 +81,8 @@ class MyNode implements Node<Request, Protocol> {
   // if it is empty, compareAndSet creates the key.
   //
   // JsonNodeFactory.instance.arrayNode() creates an ArrayNode, and LongNode.valueOf(7) a number.
-  // Read them with size(), get(index) and longValue().
+  // Read them with size(), get(index) and longValue(). Compare numbers by longValue(), because that
+  // LongNode comes back as an IntNode, which is not equal to it.
   //
   // A client's request that you forward arrives in the peer's onRequest:
   //

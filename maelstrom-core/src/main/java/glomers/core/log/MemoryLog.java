@@ -23,7 +23,14 @@ public final class MemoryLog<E> implements MessageLog<E> {
   private final Map<String, TreeSet<Long>> offsetsByKey = new HashMap<>();
   private long heapBytes;
 
-  /** Creates an empty log. The function extracts an entry's message, if the entry has one. */
+  /**
+   * Creates an empty log.
+   *
+   * @param messageOf extracts an entry's message, if the entry has one
+   * @param maxPollRecords the maximum number of messages in a poll's reply, across all keys. 5,000
+   *     suits the course. With a small value such as 100, the final polls end before they have read
+   *     all messages, and the run fails with {@code unseen}
+   */
   public MemoryLog(Function<E, Optional<Send>> messageOf, int maxPollRecords) {
     this.messageOf = messageOf;
     this.maxPollRecords = maxPollRecords;

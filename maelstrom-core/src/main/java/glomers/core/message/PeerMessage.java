@@ -10,6 +10,8 @@ package glomers.core.message;
  * <ul>
  *   <li>An object loses its subclass, unless the declared type has {@code @JsonTypeInfo}.
  *   <li>A number in an {@code Object} may change its class.
+ *   <li>So may a number in a {@code JsonNode}: {@code LongNode.valueOf(7)} arrives as an {@code
+ *       IntNode}, which is not equal to it.
  *   <li>A sorted set loses its comparator.
  *   <li>A null {@code JsonNode} becomes a null node.
  * </ul>

@@ -64,9 +64,10 @@ public interface Context {
    * receiver with a {@link ReplyCache} applies the request only once. Duplicate replies are
    * ignored, and so are replies to the calls of an earlier incarnation.
    *
-   * <p>Every attempt carries what the request holds now, so the caller may change or reuse its
-   * collections afterwards. If this method throws, for example because the request is too large,
-   * the call has not started: nothing is retried, and {@code onResult} is never called.
+   * <p>Every attempt carries what the request held when {@code call} was invoked, so the caller may
+   * change or reuse its collections afterwards. If this method throws, for example because the
+   * request is too large, the call has not started: nothing is retried, and {@code onResult} is
+   * never called.
    *
    * @param replyType the type of a successful reply
    * @param onResult called exactly once with the result. If the policy gives up, the result is
