@@ -2,12 +2,22 @@
 
 .PHONY: build install uninstall test format format-check javadoc sbom bundle artifacts site clean need-jdk valid-variables
 
-# Rejects a wrong value on the command line before anything is built. A scenario checks STEP and MAELSTROM itself, and the bench
-# checks FILE and ARGS.
+# The assignments on the command line, as shell words. They are listed before the other files override some of them.
 assignment-of = $(if $(filter command,$(origin $(1))),$(call quoted,$(1)=$(strip $($(1)))))
+ASSIGNMENTS := $(strip $(foreach name,$(sort $(.VARIABLES)),$(call assignment-of,$(name))))
+
+# make accepts any existing file as a goal, so the targets are read from the rules, which include a reader's own. Only a goal that
+# tests our solutions can mistake them for a reader's file.
+rule-targets = $(shell sed -n 's/^\([[:alnum:]][^=:]*\):\([^=].*\)\{0,1\}$$/\1/p' $(MAKEFILE_LIST) 2> /dev/null)
+TESTING_TARGETS := $(SCENARIOS) $(CHALLENGES) $(MODULES) all simulate swarm
+known-targets = $(if $(filter $(TESTING_TARGETS),$(MAKECMDGOALS)),$(TESTING_TARGETS) $(rule-targets),$(MAKECMDGOALS))
+
+# Rejects a wrong command line before anything is built. A scenario checks STEP and MAELSTROM itself, and the bench checks FILE
+# and ARGS.
 reject-step = @echo "Each module has its own steps. Name a scenario: make 3c STEP=flood" >&2; exit 2
 valid-variables:
-	@sh .mvn/scripts/check-variables.sh $(foreach name,DISK TIME_LIMIT SEEDS TIME PORT MODULE,$(call assignment-of,$(name)))
+	@sh .mvn/scripts/check-command.sh $(call quoted,$(known-targets)) $(foreach goal,$(MAKECMDGOALS),$(call quoted,$(goal))) $(ASSIGNMENTS)
+	@sh .mvn/scripts/check-variables.sh $(ASSIGNMENTS)
 	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
 need-jdk: valid-variables

@@ -6,6 +6,7 @@ import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.flag.ShellWords;
+import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import glomers.bench.terminal.CommandText;
 import glomers.broadcast.BroadcastProgram;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -639,7 +641,61 @@ final class ScenarioTargetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"DISK=", "TIME_LIMIT=+5", "TIME_LIMIT=", "TIME=", "PORT=0"})
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "1 practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
+        "practice/MyEcho.java echoer | make echoer FILE=practice/MyEcho.java",
+        "1 Missing.java TIME_LIMIT=5 | make 1 TIME_LIMIT=5 FILE=Missing.java",
+        "1 FILE= practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
+        "3c solutions | make 3c FILE=solutions",
+        "1 'my nodes/MyEcho.java' | make 1 FILE='my nodes/MyEcho.java'",
+        "1 file=practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
+        "1 File=practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
+        "3c step=flood | make 3c STEP=flood",
+        "play step=flood | make play STEP=flood",
+        "3c 'args=--seed 1' STEP=flood | make 3c STEP=flood ARGS='--seed 1'"
+      })
+  void a_word_that_make_would_ignore_is_rejected_with_the_right_command(
+      String arguments, String command) throws IOException {
+    clone.write("practice/MyEcho.java", "");
+    clone.write("solutions/main.go", "");
+    assertThat(make(arguments))
+        .contains("\n  " + command + "\n", "Error 2")
+        .doesNotContain("Building", "BUILD", MAELSTROM_RAN);
+  }
+
+  @Test
+  void a_second_file_is_rejected() throws IOException {
+    assertThat(make("1 FILE=First.java Second.java"))
+        .contains("There is no target 'Second.java'. FILE takes one path", "Error 2");
+  }
+
+  @Test
+  void a_lowercase_variable_of_the_environment_is_allowed() throws IOException {
+    ProcessBuilder make = StubbedClone.command(clone, "1");
+    make.environment().putAll(Map.of("file", "Node.java", "step", "1", "args", "-v"));
+    assertThat(TestPrograms.output(make)).contains(MAELSTROM_RAN);
+  }
+
+  @Test
+  void a_readers_own_target_may_have_the_name_of_a_directory() throws IOException {
+    clone.write("own/pom.xml", "");
+    clone.write("own.mk", "include Makefile\n.PHONY: own\nown: 1\n\t@echo own rule ran\n");
+    assertThat(make("--file own.mk 1 own")).contains(MAELSTROM_RAN, "own rule ran");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DISK=",
+    "TIME_LIMIT=+5",
+    "TIME_LIMIT=",
+    "TIME=",
+    "PORT=0",
+    "profile=a/b.c",
+    "disk=1"
+  })
   void an_unusual_value_that_works_is_accepted(String variable) throws IOException {
     assertThat(make("1", variable)).contains(MAELSTROM_RAN);
   }
