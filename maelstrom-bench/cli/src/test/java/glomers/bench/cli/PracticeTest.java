@@ -4,11 +4,15 @@ import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.project.StartScript;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +77,64 @@ final class PracticeTest {
     assertThat(check("3c", first).out()).contains("INVALID  3c", "a partition dropped it");
     assertThat(check("3c", second).status()).isZero();
     assertThat(check("3d --no-quick", second).status()).isZero();
+  }
+
+  @Test
+  void the_manuals_junit_test_of_a_starter_gives_each_node_its_own_fields() throws Exception {
+    // Each node must see the counter at 0. The starter's nested classes can use that field.
+    String starter =
+        Files.readString(ROOT.resolve("broadcast/starter/MyBroadcast.java"))
+                .replace(
+                    "this.context = context;",
+                    "this.context = context; if (nodes++ > 0) throw new Error(\"shared\");")
+                .replace(
+                    "throw todo(\"store a value\");",
+                    """
+                    { all.add(value);
+                      context.peers().forEach(peer -> context.send(peer, new Forward(value)));
+                      context.reply(request, new BroadcastOk()); }
+                    """)
+                .replace(
+                    "throw todo(\"return all values\")", "context.reply(request, new ReadOk(all))")
+                .replace("throw todo(\"receive a value from a peer\")", "all.add(value)")
+            + "int nodes; Set<JsonNode> all = new HashSet<>();";
+    String assertion =
+        Files.readAllLines(ROOT.resolve("maelstrom-bench/docs/junit.md")).stream()
+            .filter(line -> line.startsWith("seeds.") && line.contains("MyBroadcast"))
+            .findFirst()
+            .orElseThrow();
+    String test =
+        """
+        import glomers.bench.junit.Seeds;
+        import glomers.bench.options.TestOptions;
+
+        class StarterTest {
+          public static void main(String[] unused) {
+            Seeds seeds = Seeds.of(TestOptions.defaults("broadcast", 3), 1);
+            %s
+          }
+        }
+        """
+            .formatted(assertion);
+    compile(Files.writeString(folder.resolve("MyBroadcast.java"), starter));
+    compile(Files.writeString(folder.resolve("StarterTest.java"), test));
+
+    Process java =
+        new ProcessBuilder(JAVA, "-cp", folder + File.pathSeparator + CLASS_PATH, "StarterTest")
+            .redirectErrorStream(true)
+            .start();
+    String output = java.inputReader().readAllAsString();
+    assertThat(java.waitFor()).as(output).isZero();
+  }
+
+  /** Compiles one source file, as Maven compiles the tests after the main code. */
+  private void compile(Path source) {
+    var messages = new ByteArrayOutputStream();
+    String classPath = folder + File.pathSeparator + CLASS_PATH;
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, messages, messages, "-proc:none", "-cp", classPath, source.toString());
+    assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
   }
 
   @ParameterizedTest
