@@ -18,19 +18,15 @@ import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedSet;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Challenges 3a to 3e: {@link RetryNode} with a star topology and batching. The first node is the
- * <em>hub</em>, and the only neighbor of every other node. A node queues each new value for its
- * neighbors. Once per round, it sends each queue as a batch, which is resent until acknowledged.
+ * <em>hub</em>, and the only neighbor of every other node. A node queues each new value. Once per
+ * round, it sends the queue to its neighbors as a batch, which is resent until acknowledged.
  *
  * <p>Tolerates: network faults, pauses, retries at any node.
  *
@@ -54,21 +50,17 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
-  private static final long MAX_BACKLOG_BYTES = 128 << 20;
-
   final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
-  private final Map<String, List<JsonNode>> queueByNeighbor = new LinkedHashMap<>();
+  private final String hub;
+  private final List<String> neighbors;
+  private final List<JsonNode> queue = new ArrayList<>();
 
-  /** The neighbors that have acknowledged nothing since their latest batch was sent. */
-  private final Set<String> awaited = new HashSet<>();
-
-  /** Creates a node with an empty queue for each of its neighbors in the star. */
+  /** Creates a node that has no values. */
   public BatchNode(Context context) {
     this.context = context;
-    String hub = context.members().getFirst();
-    List<String> neighbors = context.self().equals(hub) ? context.peers() : List.of(hub);
-    neighbors.forEach(neighbor -> queueByNeighbor.put(neighbor, new ArrayList<>()));
+    this.hub = context.members().getFirst();
+    this.neighbors = context.self().equals(hub) ? context.peers() : List.of(hub);
     context.after(ROUND, this::round);
   }
 
@@ -92,37 +84,20 @@ public final class BatchNode implements Node<Request, BatchNode.Batch> {
 
   private void deliver(JsonNode value, String sender) {
     boolean isNew = values.add(value);
-    if (isNew) {
-      queueByNeighbor.forEach((neighbor, queue) -> {
-        if (!neighbor.equals(sender)) {
-          queue.add(value);
-        }
-      });
+    if (isNew && !sender.equals(hub)) { // the hub has already sent it to every leaf
+      queue.add(value);
     }
   }
 
   private void round() {
-    queueByNeighbor.forEach((neighbor, queue) -> {
-      while (!queue.isEmpty() && hasRoomFor(neighbor)) {
-        // The course's values always fit into one message, so new Batch(queue) would do.
-        List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
-        callUntilAcknowledged(neighbor, new Batch(batch));
-        queue.subList(0, batch.size()).clear();
+    while (!queue.isEmpty()) {
+      // The course's values always fit into one message, so new Batch(queue) would do.
+      List<JsonNode> batch = WireSize.fitting(queue, WireSize.MAX_MESSAGE_BYTES, WireSize::of);
+      for (String neighbor : neighbors) {
+        context.call(neighbor, new Batch(batch), BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> {});
       }
-    });
+      queue.subList(0, batch.size()).clear();
+    }
     context.after(ROUND, this::round);
-  }
-
-  private void callUntilAcknowledged(String neighbor, Batch batch) {
-    awaited.add(neighbor);
-    context.call(neighbor, batch, BatchOk.class, UNTIL_ACKNOWLEDGED, _ -> awaited.remove(neighbor));
-  }
-
-  /**
-   * Limits the memory of the calls, each of which keeps a copy of its batch. Beyond the limit, a
-   * neighbor gets one batch per acknowledgement. The course's tests never reach the limit.
-   */
-  private boolean hasRoomFor(String neighbor) {
-    return context.backlogBytes() < MAX_BACKLOG_BYTES || !awaited.contains(neighbor);
   }
 }

@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.StringNode;
 
 final class BatchRulesTest {
@@ -42,12 +40,12 @@ final class BatchRulesTest {
   }
 
   @Test
-  void the_hub_relays_a_value_to_each_leaf_except_its_sender() {
+  void the_hub_sends_the_same_batch_to_every_leaf() {
     hub.receiveCall("n1", batchOf(1), BatchOk.class);
     broadcast(hub, 2);
     hub.advance(ROUND);
 
-    assertThat(hub.takeSent()).containsExactly(to("n1", batchOf(2)), to("n2", batchOf(1, 2)));
+    assertThat(hub.takeSent()).containsExactly(to("n1", batchOf(1, 2)), to("n2", batchOf(1, 2)));
   }
 
   @Test
@@ -56,6 +54,20 @@ final class BatchRulesTest {
     leaf.advance(Duration.ofMinutes(1));
 
     assertThat(valuesAt(leaf)).isEqualTo(batchOf(1, 2).values());
+    assertThat(leaf.takeSent()).isEmpty();
+  }
+
+  @Test
+  void a_leaf_does_not_send_its_own_value_again_when_the_hub_returns_it() {
+    broadcast(leaf, 1);
+    leaf.advance(ROUND);
+    leaf.receiveReply("n0", new BatchOk());
+    leaf.takeSent();
+
+    leaf.receiveCall("n0", batchOf(1), BatchOk.class);
+    leaf.advance(Duration.ofMinutes(1));
+
+    assertThat(valuesAt(leaf)).isEqualTo(batchOf(1).values());
     assertThat(leaf.takeSent()).isEmpty();
   }
 
@@ -116,25 +128,19 @@ final class BatchRulesTest {
   }
 
   @Test
-  void a_hub_whose_calls_take_too_much_memory_sends_only_to_leaves_that_acknowledge() {
-    NodeDriver largeHub = driverOf("batch", "n0", /* nodes= */ 25);
+  void the_calls_of_a_large_hub_keep_only_one_copy_of_a_batch() {
+    NodeDriver largeHub = driverOf("batch", "n0", /* nodes= */ 200);
     List<String> leaves = largeHub.context().peers();
-    for (String sender : leaves) {
-      // Nested arrays take much memory but few bytes. Each leaf needs a different batch.
-      ArrayNode value = JsonNodeFactory.instance.arrayNode().add(sender);
-      IntStream.range(0, 1_500).forEach(_ -> value.addArray());
-      largeHub.receiveCall(sender, new Batch(List.of(value)), BatchOk.class);
+    List<JsonNode> values =
+        leaves.stream().<JsonNode>map(name -> StringNode.valueOf(name.repeat(100))).toList();
+    for (int i = 0; i < leaves.size(); i++) {
+      largeHub.receiveCall(leaves.get(i), new Batch(List.of(values.get(i))), BatchOk.class);
     }
     largeHub.advance(ROUND);
+
     assertThat(largeHub.takeSent()).map(NodeDriver.Sent::dest).isEqualTo(leaves);
-
-    largeHub.receiveCall("n1", batchOf(1), BatchOk.class);
-    largeHub.advance(ROUND);
-    assertThat(largeHub.takeSent()).isEmpty();
-
-    largeHub.receiveReply("n24", new BatchOk());
-    largeHub.advance(ROUND);
-    assertThat(largeHub.takeSent()).containsExactly(to("n24", batchOf(1)));
+    assertThat(largeHub.context().backlogBytes())
+        .isLessThan(2 * largeHub.context().heapBytes(new Batch(values)));
   }
 
   private static void broadcast(NodeDriver node, int... values) {
