@@ -30,7 +30,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.LongNode;
 
 /**
- * Challenges 5a and 5b: the linearizable service {@code lin-kv} stores each key's log as one array,
+ * Challenges 5a to 5c: the linearizable service {@code lin-kv} stores each key's log as one array,
  * and a message's offset is its position in that array. A node appends with a compare-and-set loop.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, crashes of all nodes.
