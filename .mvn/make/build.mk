@@ -6,8 +6,8 @@
 assignment-of = $(if $(filter command,$(origin $(1))),$(call quoted,$(1)=$(strip $($(1)))))
 ASSIGNMENTS := $(strip $(foreach name,$(sort $(.VARIABLES)),$(call assignment-of,$(name))))
 
-# make accepts any existing file as a goal, so the targets are read from the rules, which include a reader's own. Only a goal that
-# tests our solutions can mistake them for a reader's file.
+# make accepts any existing file as a goal, so the targets are read from the rules, which include a reader's own. The goals are
+# checked only if one of them tests our solutions, whose verdict a reader could take for that of the file.
 rule-targets = $(shell sed -n 's/^\([[:alnum:]][^=:]*\):\([^=].*\)\{0,1\}$$/\1/p' $(MAKEFILE_LIST) 2> /dev/null)
 TESTING_TARGETS := $(SCENARIOS) $(CHALLENGES) $(MODULES) all simulate swarm
 known-targets = $(if $(filter $(TESTING_TARGETS),$(MAKECMDGOALS)),$(TESTING_TARGETS) $(rule-targets),$(MAKECMDGOALS))

@@ -23,8 +23,9 @@ append() {
 
 for word; do
   case $word in
-    *=) ;; # an empty variable has no effect
+    FILE) ;; # the path follows without its equals sign
     *=*)
+      [ -n "${word#*=}" ] || continue
       name=${word%%=*}
       case $name in
         [Ff][Ii][Ll][Ee]) right_name=FILE has_file=1 ;;

@@ -650,12 +650,13 @@ final class ScenarioTargetsTest {
         "1 Missing.java TIME_LIMIT=5 | make 1 TIME_LIMIT=5 FILE=Missing.java",
         "1 FILE= practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
         "3c solutions | make 3c FILE=solutions",
-        "1 'my nodes/MyEcho.java' | make 1 FILE='my nodes/MyEcho.java'",
+        "1 FILE practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
+        "1 my nodes/MyEcho.java | make 1 FILE='my nodes/MyEcho.java'",
         "1 file=practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
         "1 File=practice/MyEcho.java | make 1 FILE=practice/MyEcho.java",
         "3c step=flood | make 3c STEP=flood",
         "play step=flood | make play STEP=flood",
-        "3c 'args=--seed 1' STEP=flood | make 3c STEP=flood ARGS='--seed 1'"
+        "3c args=--name= STEP=flood | make 3c STEP=flood ARGS=--name="
       })
   void a_word_that_make_would_ignore_is_rejected_with_the_right_command(
       String arguments, String command) throws IOException {
