@@ -80,7 +80,7 @@ class MyNode implements Node<Request, Protocol> {
   Operation execute(Operation operation) {
     if (operation.f() == Function.WRITE) {
       // TODO (6a): store operation.value() under operation.key(), and return the operation.
-      // Both are JsonNodes, which work as keys of a HashMap. Keep the ones that you receive: a
+      // Both are JsonNodes, which work as keys of a HashMap. Use the keys that you receive: a
       // LongNode.valueOf(7) of your own arrives at a peer as an IntNode, which is not equal to it.
       throw todo("write a register");
     }

@@ -102,9 +102,9 @@ public final class ReplyCache {
    * Runs the handler unless the request is a duplicate. A duplicate of a completed request gets the
    * cached reply. A duplicate of a request in progress is ignored, since a reply will follow.
    *
-   * @param handler executes the request and replies, now or later, with {@link #reply}, with {@link
-   *     Context#reply} or by throwing an exception. The error reply to an exception is cached too,
-   *     because the request may have taken effect in part
+   * @param handler executes the request and replies, now or later, with {@link #reply} or {@link
+   *     Context#reply}. If an exception {@linkplain Node causes an error reply}, that error is
+   *     cached too, because the request may have taken effect in part
    */
   public void once(Message<?> request, Runnable handler) {
     Optional<RequestId> id = idOf(request);
@@ -130,15 +130,15 @@ public final class ReplyCache {
     try {
       handler.run();
     } catch (RuntimeException e) {
-      // The runtime sends this error only if the running code works for this request.
+      // Inside another message's handler, the runtime would send this error to that sender instead.
       offer(id, RequestFailed.replyFor(e));
       throw e;
     }
   }
 
   /**
-   * Sends a reply, like {@link Context#reply}. If the request has already been answered with an
-   * error, such as a timeout, later retries get this reply instead, unless it is a timeout too.
+   * Sends a reply, like {@link Context#reply}. If the node has already replied with an error, such
+   * as a timeout, later retries get the new reply instead. A late timeout replaces nothing.
    */
   public void reply(Message<?> request, Body body) {
     Optional<RequestId> id = idOf(request);
@@ -219,8 +219,11 @@ public final class ReplyCache {
     if (session == null || !session.requests.containsKey(id)) {
       return;
     }
-    boolean isTimeout = reply instanceof ErrorReply error && error.is(ErrorCode.TIMEOUT);
-    if (!session.isCompleted(id) || cachedReply(id) instanceof ErrorReply && !isTimeout) {
+    Body cached = cachedReply(id);
+    // The evicted reply may have been a success, which no error must replace.
+    boolean mayReplace =
+        !(reply instanceof ErrorReply error && (error.is(ErrorCode.TIMEOUT) || cached == EVICTED));
+    if (!session.isCompleted(id) || cached instanceof ErrorReply && mayReplace) {
       complete(id, context.snapshotOfReply(reply));
     }
   }

@@ -393,6 +393,7 @@ final class ReplyCacheTest {
     replyTo(FIRST);
     Body second = replyTo(SECOND);
     replyTo(THIRD);
+    cache.reply(FIRST, new ErrorReply(ErrorCode.ABORT, "not sent, and false"));
 
     assertError(replyTo(FIRST), ErrorCode.TIMEOUT);
     assertThat(replyTo(SECOND)).isEqualTo(second);
