@@ -222,8 +222,17 @@ final class Game {
    * Returns whether a client request makes a node send any message to another node or a service.
    */
   boolean hasMessages() {
-    Choice ask = Choice.ask(nodes().getFirst(), new Requests(beginning).next().getFirst());
-    return !GameState.sent(after(List.of(ask)).run().record()).isEmpty();
+    return !sentAfter(firstRequest()).isEmpty();
+  }
+
+  /** Returns the move that sends the first node the first request that the page offers. */
+  Choice firstRequest() {
+    return Choice.ask(nodes().getFirst(), new Requests(beginning).next().getFirst());
+  }
+
+  /** Returns all messages of the run that has only one move. */
+  List<Sent> sentAfter(Choice move) {
+    return GameState.sent(after(List.of(move)).run().record());
   }
 
   /** Returns whether a message travels between two nodes, rather than to or from a service. */
