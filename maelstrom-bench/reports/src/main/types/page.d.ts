@@ -82,6 +82,8 @@ interface View {
   sent: Sent[];
   omittedCount: number;
   flyingCount: number;
+  /** The sorted ends of each link that is drawn from the start. A replay has none. See `Overlay.java`. */
+  overlay?: string[][];
   services: Record<string, string[] | undefined>;
   asked: Operation[];
   asks: Invocation[];

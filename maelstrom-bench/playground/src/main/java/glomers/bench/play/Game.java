@@ -82,6 +82,9 @@ final class Game {
   private final Plan beginning;
   private final Map<List<Choice>, GameState> known = new ConcurrentHashMap<>();
 
+  /** Null until the first call of {@link #overlay()}. */
+  private volatile List<List<String>> overlay;
+
   /** Creates a game that allows every fault, whatever the program claims to tolerate. */
   Game(ProgramSource program, TestOptions options, List<String> arguments) {
     this.program = program;
@@ -233,6 +236,14 @@ final class Game {
   /** Returns all messages of the run that has only one move. */
   List<Sent> sentAfter(Choice move) {
     return GameState.sent(after(List.of(move)).run().record());
+  }
+
+  /** Returns the links of the program's {@link Overlay}. Only the first call simulates a run. */
+  List<List<String>> overlay() {
+    if (overlay == null) {
+      overlay = Overlay.of(this);
+    }
+    return overlay;
   }
 
   /** Returns whether a message travels between two nodes, rather than to or from a service. */

@@ -256,6 +256,7 @@ public final class PlayApp {
     view.put(
         "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
     view.put("ends", ends(game, now));
+    view.put("overlay", game.overlay());
     view.put("sight", ObservedState.of(game, now));
     view.put(
         "verdict", verdict(kind(game, choices, now, blame), run, now.nanos(), now.failsLater()));

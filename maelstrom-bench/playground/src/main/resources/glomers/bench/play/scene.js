@@ -26,10 +26,10 @@ class Scene {
     this.messages = flying.length <= Scene.#MAX_MESSAGES ? flying : firstOfEachLink.slice(0, Scene.#MAX_MESSAGES);
   }
 
-  /** The links on which a message has been sent. A program may ignore Maelstrom's topology, so only its messages show the links that it uses. */
+  /** The links of a broadcast step's overlay, and those on which a message has been sent. Maelstrom's topology is not drawn, because a program may ignore it. */
   get links() {
-    const { nodes, cut } = this.view;
-    const pairs = this.sent.map(({ message }) => [message.src, message.dest].sort());
+    const { nodes, cut, overlay = [] } = this.view;
+    const pairs = [...overlay, ...this.sent.map(({ message }) => [message.src, message.dest].sort())];
     return [...new Map(pairs.map((ends) => [ends.join(), ends])).values()].map((ends) => ({
       ends,
       // A partition does not cut off services.

@@ -308,22 +308,35 @@ final class PlaygroundTest extends SharedBrowser {
   @CsvSource(
       delimiter = ';',
       value = {
-        "broadcast~5/batch; 3; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~5/star; 1; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~5/hub; 3; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~4/batch; 3; n0,n1 n0,n2 n0,n3",
-        "broadcast~4/flood; 1; n0,n1 n0,n2 n1,n3 n2,n3",
-        "broadcast~5/list; 1; ''"
+        "broadcast~5/flood; n0,n1 n0,n3 n1,n2 n1,n4 n3,n4",
+        "broadcast~5/retry; n0,n1 n0,n3 n1,n2 n1,n4 n3,n4",
+        "broadcast~5/batch; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/star; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/hub~disk; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~4/batch; n0,n1 n0,n2 n0,n3",
+        "broadcast~4/flood; n0,n1 n0,n2 n1,n3 n2,n3",
+        "broadcast~5/list; ''"
       })
-  void the_cluster_draws_the_links_that_have_carried_a_message(
-      String step, int waits, String links) {
-    play(step + "/ask~n1~broadcast~1/all" + "/wait/all/all".repeat(waits));
+  void a_broadcast_step_shows_its_links_before_and_after_a_value_has_spread(
+      String step, String links) {
+    play(step);
     assertThat(links("line.way")).isEqualTo(links);
+    play(step + "/ask~n1~broadcast~1/all/wait/all/all");
+    assertThat(links("line.way")).isEqualTo(links);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"broadcast~5/star, broadcast", "g-counter~5/turns, add"})
+  void the_cluster_adds_the_links_that_have_carried_a_message(String step, String function) {
+    play(step);
+    assertThat(links("line.way")).doesNotContainPattern("n[1-4],");
+    play(step + "/ask~n1~" + function + "~1/all" + "/wait/all/all".repeat(3));
+    assertThat(links("line.way")).containsPattern("n[1-4],");
   }
 
   @Test
   void a_partition_is_drawn_at_its_node_and_on_its_links_except_those_to_services() {
-    play("broadcast~5/batch/ask~n1~broadcast~1/wait/all/all/wait/all/all/cut~n1");
+    play("broadcast~5/batch/cut~n1");
     assertThat(links("line.cut")).isEqualTo("n0,n1");
 
     play("g-counter/seq-kv/ask~n1~add~1/cut~n1");
