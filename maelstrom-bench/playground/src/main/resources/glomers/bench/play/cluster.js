@@ -155,7 +155,7 @@ class Board {
     const decide = (act) => () => this.run.choose(act, "", { message: name });
     const turn = Math.atan2((to[1] - from[1]) * this.box.clientHeight, (to[0] - from[0]) * this.box.clientWidth);
     const arrow = element("span", { class: "arrow", style: `rotate: ${turn}rad` });
-    const look = { class: `message${isAnswer ? " answer" : ""}${call ? " call" : ""}`, style, "data-message": id };
+    const look = { class: `message${isAnswer ? " answer" : ""}${call ? " call" : ""}`, style, "data-message": id, "data-ends": [message.src, message.dest].sort().join() };
     if (call) {
       return element("button", { type: "button", ...look, "data-key": id, onclick: () => this.run.forward() }, call);
     }
@@ -163,7 +163,7 @@ class Board {
     const label = element("span", {}, element("small", {}, `${message.src} → ${message.dest} `), text);
     return element(
       "div",
-      { ...look, "data-ends": [message.src, message.dest].sort().join() },
+      look,
       element("button", { type: "button", class: "arrive", "data-key": id, title: `“${sent.words}” ${way}: deliver it`, onclick: decide("ARRIVE") }, arrow, label),
       button("2×", decide("TWICE"), { class: "twice", "data-key": `2 ${id}`, "aria-label": `2× duplicate “${text}” ${way}`, title: "Deliver it, and send a duplicate" }),
       button("drop", decide("LOSE"), { class: "lose", "data-key": `lose ${id}`, "aria-label": `drop “${text}” ${way}`, title: "Drop it" }),
@@ -178,7 +178,7 @@ class Board {
       return "";
     }
     const [x, y] = this.placeOf(node);
-    return button(this.run.kind.asked(ask), () => this.run.forward(), { class: "message call", style: Board.at([x, y + 22]), "data-key": "ask" });
+    return button(this.run.kind.asked(ask), () => this.run.forward(), { class: "message call", style: Board.at([x, y + 3]), "data-key": "ask" });
   }
 
   /** Messages that arrived go to their node, those that were lost fall. */

@@ -54,14 +54,14 @@ function crosses({ x1, y1, x2, y2 }, { x, y, width, height }) {
 /**
  * Returns how misleading a message's position is: 0 if it lies on its own link, and on no other.
  * @param {Box} label
- * @param {string | undefined} ends its link
+ * @param {string | undefined} ends its link; a client's request has none
  * @param {Link[]} links
  */
 function ambiguity(label, ends, links) {
   const middle = { ...label, width: label.width / 2, height: label.height / 2 };
   const isOnOwnLink = links.some((link) => link.ends === ends && crosses(link, middle));
   const isOnOtherLink = links.some((link) => link.ends !== ends && crosses(link, label));
-  return ends === undefined ? 0 : (isOnOwnLink ? 0 : OWN_LINK_PIXELS) + (isOnOtherLink ? OTHER_LINK_PIXELS : 0);
+  return (isOnOwnLink || ends === undefined ? 0 : OWN_LINK_PIXELS) + (isOnOtherLink ? OTHER_LINK_PIXELS : 0);
 }
 
 /**

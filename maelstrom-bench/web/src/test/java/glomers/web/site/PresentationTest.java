@@ -39,6 +39,16 @@ final class PresentationTest {
         }).map((other) => `${message.textContent} covers ${other.textContent}`)).join("; ")
       """;
 
+  private static final String LINKS_UNDER_THE_REQUEST =
+      """
+      [...document.querySelectorAll(".board line")].filter((line) => {
+        const [board, request] = [".board", ".call"].map((part) => document.querySelector(part).getBoundingClientRect());
+        const [x1, y1, x2, y2] = [line.x1, line.y1, line.x2, line.y2].map(({ baseVal }) => baseVal.value);
+        const { x, y, width, height } = request;
+        return crosses({ x1, y1, x2, y2 }, { x: x - board.x + width / 2, y: y - board.y + height / 2, width: width - 4, height: height - 4 });
+      }).map((line) => line.dataset.ends).join(" ")
+      """;
+
   @TempDir Path profile;
 
   private SiteBrowser site;
@@ -188,6 +198,15 @@ final class PresentationTest {
     assertThat(site.text("#own .board"))
         .as("labels that are wide enough to cover two links")
         .contains("n0 → seq-kv", "n1 → seq-kv");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"broadcast~5/batch", "broadcast~5/star", "broadcast~4/flood"})
+  void the_first_request_lies_on_no_link(String link) throws InterruptedException {
+    site.open("play.html");
+    site.run("openLink(%s)", link);
+    assertThat(site.text(".call")).isEqualTo("broadcast 1");
+    assertThat(site.run(LINKS_UNDER_THE_REQUEST)).isEmpty();
   }
 
   @Test
