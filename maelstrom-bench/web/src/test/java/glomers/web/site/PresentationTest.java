@@ -210,6 +210,20 @@ final class PresentationTest {
   }
 
   @Test
+  void the_request_of_a_leader_or_a_follower_is_below_the_offsets_of_its_log() throws Exception {
+    site.open("play.html");
+    String send = "/ask~%s~send~{\"key\":\"k\",\"msg\":%d}";
+    site.run(
+        "run.open(%s)",
+        "kafka/leader" + send.formatted("n0", 6) + "/wait/all/all" + send.formatted("n1", 7));
+    for (String node : new String[] {"[data-node=n0].leader", "[data-node=n1].follower"}) {
+      var offset = site.browser.page().locator(node + " .cells small").boundingBox();
+      var request = site.browser.page().locator(node + " .client").boundingBox();
+      assertThat(request.y).as(node).isGreaterThan(offset.y + 0.75 * offset.height);
+    }
+  }
+
+  @Test
   void the_table_says_why_followers_have_committed_before_their_leader() throws Exception {
     site.open("play.html#kafka/raft");
     site.await("#cluster .raft", "n0");
