@@ -224,6 +224,23 @@ final class PresentationTest {
   }
 
   @Test
+  void the_table_of_logs_fits_its_box_in_a_replay() throws Exception {
+    var tutorial = new TutorialPage(site);
+    tutorial.open("break-a-rule");
+    tutorial.write(site.run("current.solution"));
+    tutorial.check();
+    tutorial.awaitReplay();
+    for (int width : new int[] {1366, 1100, 390, 320}) {
+      site.browser.emulate(width, 768, width < 400, false);
+      site.run("run.goTo(run.view.replay.diagram.lines.length)");
+      assertThat(site.text("#own .raft")).contains("Entry 3", "write 10");
+      assertThat(site.run("cluster.raft.box.scrollWidth - cluster.raft.box.clientWidth"))
+          .as("the overflow at %d px", width)
+          .isEqualTo("0");
+    }
+  }
+
+  @Test
   void the_table_says_why_followers_have_committed_before_their_leader() throws Exception {
     site.open("play.html#kafka/raft");
     site.await("#cluster .raft", "n0");
