@@ -3,6 +3,8 @@ package glomers.web.site;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -345,6 +347,24 @@ final class PlaygroundTest extends SharedBrowser {
     String ring = "getComputedStyle(document.querySelector(%s), '::before').borderStyle";
     assertThat(site.run(ring, "[data-node=n1]")).isEqualTo("dotted");
     assertThat(site.run(ring, "[data-node=n0]")).isEqualTo("none");
+  }
+
+  /** The lesson's caption describes this run. */
+  @Test
+  void quiescent_gossips_for_three_rounds_after_it_has_converged_and_then_stops()
+      throws InterruptedException {
+    play("g-counter/quiescent");
+    while (!site.text(".verdict").equals("Every node returns 5.")) {
+      next();
+    }
+    List<Integer> messageCounts = new ArrayList<>();
+    while (site.browser.page().isEnabled(".next")) {
+      next();
+      if (site.text("#done .now").startsWith("advance time")) {
+        messageCounts.add(site.browser.page().locator(".message").count());
+      }
+    }
+    assertThat(messageCounts).containsExactly(3, 3, 3, 0);
   }
 
   @Test
