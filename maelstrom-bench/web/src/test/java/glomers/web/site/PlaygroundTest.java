@@ -3,6 +3,8 @@ package glomers.web.site;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -308,22 +310,35 @@ final class PlaygroundTest extends SharedBrowser {
   @CsvSource(
       delimiter = ';',
       value = {
-        "broadcast~5/batch; 3; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~5/star; 1; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~5/hub; 3; n0,n1 n0,n2 n0,n3 n0,n4",
-        "broadcast~4/batch; 3; n0,n1 n0,n2 n0,n3",
-        "broadcast~4/flood; 1; n0,n1 n0,n2 n1,n3 n2,n3",
-        "broadcast~5/list; 1; ''"
+        "broadcast~5/flood; n0,n1 n0,n3 n1,n2 n1,n4 n3,n4",
+        "broadcast~5/retry; n0,n1 n0,n3 n1,n2 n1,n4 n3,n4",
+        "broadcast~5/batch; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/star; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~5/hub~disk; n0,n1 n0,n2 n0,n3 n0,n4",
+        "broadcast~4/batch; n0,n1 n0,n2 n0,n3",
+        "broadcast~4/flood; n0,n1 n0,n2 n1,n3 n2,n3",
+        "broadcast~5/list; ''"
       })
-  void the_cluster_draws_the_links_that_have_carried_a_message(
-      String step, int waits, String links) {
-    play(step + "/ask~n1~broadcast~1/all" + "/wait/all/all".repeat(waits));
+  void a_broadcast_step_shows_its_links_before_and_after_a_value_has_spread(
+      String step, String links) {
+    play(step);
     assertThat(links("line.way")).isEqualTo(links);
+    play(step + "/ask~n1~broadcast~1/all/wait/all/all");
+    assertThat(links("line.way")).isEqualTo(links);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"broadcast~5/star, broadcast", "g-counter~5/turns, add"})
+  void the_cluster_adds_the_links_that_have_carried_a_message(String step, String function) {
+    play(step);
+    assertThat(links("line.way")).doesNotContainPattern("n[1-4],");
+    play(step + "/ask~n1~" + function + "~1/all" + "/wait/all/all".repeat(3));
+    assertThat(links("line.way")).containsPattern("n[1-4],");
   }
 
   @Test
   void a_partition_is_drawn_at_its_node_and_on_its_links_except_those_to_services() {
-    play("broadcast~5/batch/ask~n1~broadcast~1/wait/all/all/wait/all/all/cut~n1");
+    play("broadcast~5/batch/cut~n1");
     assertThat(links("line.cut")).isEqualTo("n0,n1");
 
     play("g-counter/seq-kv/ask~n1~add~1/cut~n1");
@@ -332,6 +347,24 @@ final class PlaygroundTest extends SharedBrowser {
     String ring = "getComputedStyle(document.querySelector(%s), '::before').borderStyle";
     assertThat(site.run(ring, "[data-node=n1]")).isEqualTo("dotted");
     assertThat(site.run(ring, "[data-node=n0]")).isEqualTo("none");
+  }
+
+  /** The lesson's caption describes this run. */
+  @Test
+  void quiescent_gossips_for_three_rounds_after_it_has_converged_and_then_stops()
+      throws InterruptedException {
+    play("g-counter/quiescent");
+    while (!site.text(".verdict").equals("Every node returns 5.")) {
+      next();
+    }
+    List<Integer> messageCounts = new ArrayList<>();
+    while (site.browser.page().isEnabled(".next")) {
+      next();
+      if (site.text("#done .now").startsWith("advance time")) {
+        messageCounts.add(site.browser.page().locator(".message").count());
+      }
+    }
+    assertThat(messageCounts).containsExactly(3, 3, 3, 0);
   }
 
   @Test

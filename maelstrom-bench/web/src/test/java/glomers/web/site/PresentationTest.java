@@ -39,6 +39,16 @@ final class PresentationTest {
         }).map((other) => `${message.textContent} covers ${other.textContent}`)).join("; ")
       """;
 
+  private static final String LINKS_UNDER_THE_REQUEST =
+      """
+      [...document.querySelectorAll(".board line")].filter((line) => {
+        const [board, request] = [".board", ".call"].map((part) => document.querySelector(part).getBoundingClientRect());
+        const [x1, y1, x2, y2] = [line.x1, line.y1, line.x2, line.y2].map(({ baseVal }) => baseVal.value);
+        const { x, y, width, height } = request;
+        return crosses({ x1, y1, x2, y2 }, { x: x - board.x + width / 2, y: y - board.y + height / 2, width: width - 4, height: height - 4 });
+      }).map((line) => line.dataset.ends).join(" ")
+      """;
+
   @TempDir Path profile;
 
   private SiteBrowser site;
@@ -188,6 +198,46 @@ final class PresentationTest {
     assertThat(site.text("#own .board"))
         .as("labels that are wide enough to cover two links")
         .contains("n0 → seq-kv", "n1 → seq-kv");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"broadcast~5/batch", "broadcast~5/star", "broadcast~4/flood"})
+  void the_first_request_lies_on_no_link(String link) throws InterruptedException {
+    site.open("play.html");
+    site.run("openLink(%s)", link);
+    assertThat(site.text(".call")).isEqualTo("broadcast 1");
+    assertThat(site.run(LINKS_UNDER_THE_REQUEST)).isEmpty();
+  }
+
+  @Test
+  void the_request_of_a_leader_or_a_follower_is_below_the_offsets_of_its_log() throws Exception {
+    site.open("play.html");
+    String send = "/ask~%s~send~{\"key\":\"k\",\"msg\":%d}";
+    site.run(
+        "run.open(%s)",
+        "kafka/leader" + send.formatted("n0", 6) + "/wait/all/all" + send.formatted("n1", 7));
+    for (String node : new String[] {"[data-node=n0].leader", "[data-node=n1].follower"}) {
+      var offset = site.browser.page().locator(node + " .cells small").boundingBox();
+      var request = site.browser.page().locator(node + " .client").boundingBox();
+      assertThat(request.y).as(node).isGreaterThan(offset.y + 0.75 * offset.height);
+    }
+  }
+
+  @Test
+  void the_table_of_logs_fits_its_box_in_a_replay() throws Exception {
+    var tutorial = new TutorialPage(site);
+    tutorial.open("break-a-rule");
+    tutorial.write(site.run("current.solution"));
+    tutorial.check();
+    tutorial.awaitReplay();
+    for (int width : new int[] {1366, 1100, 390, 320}) {
+      site.browser.emulate(width, 768, width < 400, false);
+      site.run("run.goTo(run.view.replay.diagram.lines.length)");
+      assertThat(site.text("#own .raft")).contains("Entry 3", "write 10");
+      assertThat(site.run("cluster.raft.box.scrollWidth - cluster.raft.box.clientWidth"))
+          .as("the overflow at %d px", width)
+          .isEqualTo("0");
+    }
   }
 
   @Test
