@@ -41,8 +41,20 @@ final class TraceBuilder {
   private static final int MAX_REASON_CHARS = 70;
   private static final long MIN_NOTED_DELAY_NANOS = 10_000_000;
 
-  /** A line, and when its event took effect. */
-  private record Timed(Line line, long endNanos) {}
+  /** The resolution of a trace's times. */
+  private static final long MIN_NOTED_REORDERING_NANOS = 1_000_000;
+
+  /**
+   * A line, and when its event took effect.
+   *
+   * @param isFolded whether the line stands for repeated messages. Its times are those of the first
+   */
+  private record Timed(Line line, long endNanos, boolean isFolded) {
+
+    Timed(Line line, long endNanos) {
+      this(line, endNanos, false);
+    }
+  }
 
   private final RecordQueries run;
   private final Anomaly anomaly;
@@ -117,7 +129,9 @@ final class TraceBuilder {
     return one.compareTo(other) <= 0 ? one : other;
   }
 
-  /** Returns the lines in chronological order. */
+  /**
+   * Returns the lines in chronological order, and simultaneous messages in the order of sending.
+   */
   List<Line> lines() {
     List<Timed> timed = new ArrayList<>(messageLines()); // adds the operations of named requests
     operations.forEach((operation, relevance) -> timed.add(line(operation, relevance)));
@@ -126,6 +140,7 @@ final class TraceBuilder {
         .sorted(
             Comparator.comparingLong((Timed one) -> one.line.timeNanos())
                 .thenComparingInt(one -> rank(one.line))
+                .thenComparingLong(one -> sendOrder(one.line))
                 .thenComparingLong(Timed::endNanos))
         .map(one -> withDelay(one, timed))
         .toList();
@@ -134,6 +149,13 @@ final class TraceBuilder {
   /** Orders simultaneous lines: faults, then operations, then messages. */
   private static int rank(Line line) {
     return line.arrow() == Arrow.NONE ? 0 : line.operation().isPresent() ? 1 : 2;
+  }
+
+  /**
+   * Returns the ID of a line's first message, or 0. The network numbers messages as it gets them.
+   */
+  private static long sendOrder(Line line) {
+    return line.messages().isEmpty() ? 0 : line.messages().getFirst();
   }
 
   private Timed line(Operation operation, Relevance relevance) {
@@ -351,29 +373,44 @@ final class TraceBuilder {
     List<Long> ids =
         similar.stream().flatMap(one -> one.line.messages().stream()).distinct().toList();
     String text = format("%s%s, %,d times", first.what(), suffix, similar.size());
-    return new Timed(first.with(text, first.fate(), ids, highest(similar)), first.timeNanos());
+    return new Timed(
+        first.with(text, first.fate(), ids, highest(similar)), similar.getFirst().endNanos, true);
   }
 
   /**
-   * Adds the arrival or reply time to a line, if another event happened at its receiver during the
-   * delay.
+   * Adds the arrival or reply time to a line, if the order of the lines would mislead without it.
    */
   private static Line withDelay(Timed one, List<Timed> all) {
     Line line = one.line;
-    boolean matters =
-        one.endNanos - line.timeNanos() >= MIN_NOTED_DELAY_NANOS
-            && all.stream()
-                .map(Timed::line)
-                .filter(
-                    other -> other.who().equals(line.whom()) || other.whom().equals(line.whom()))
-                .anyMatch(other ->
-                    line.timeNanos() < other.timeNanos() && other.timeNanos() < one.endNanos);
-    if (!matters) {
+    if (!spansAnotherEvent(one, all) && !isReordered(one, all)) {
       return line;
     }
     String verb = line.operation().isPresent() ? "answered" : "arrives";
     String when = format("%s at %.3f s", verb, one.endNanos / 1e9);
     String fate = line.fate().isEmpty() ? when : when + ", " + line.fate();
     return line.with(line.what(), fate, line.messages(), line.relevance());
+  }
+
+  /** Returns whether another event happened at a line's receiver during a notable delay. */
+  private static boolean spansAnotherEvent(Timed one, List<Timed> all) {
+    Line line = one.line;
+    return !one.isFolded
+        && one.endNanos - line.timeNanos() >= MIN_NOTED_DELAY_NANOS
+        && all.stream()
+            .map(Timed::line)
+            .filter(other -> other.who().equals(line.whom()) || other.whom().equals(line.whom()))
+            .anyMatch(
+                other -> line.timeNanos() < other.timeNanos() && other.timeNanos() < one.endNanos);
+  }
+
+  /** Returns whether a message reached its receiver after a simultaneous one that follows it. */
+  private static boolean isReordered(Timed one, List<Timed> all) {
+    Line line = one.line;
+    return !line.messages().isEmpty()
+        && all.stream()
+            .filter(other -> other.line.timeNanos() == line.timeNanos())
+            .filter(other -> sendOrder(other.line) > sendOrder(line))
+            .filter(other -> other.line.whom().equals(line.whom()) && !other.line.isAnomalous())
+            .anyMatch(other -> one.endNanos - other.endNanos >= MIN_NOTED_REORDERING_NANOS);
   }
 }

@@ -28,9 +28,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TraceSelectorTest {
+
+  private static final String PUSH = "{\"type\":\"push\"}";
+  private static final String PULL = "{\"type\":\"pull\"}";
 
   private static Scenes lostBroadcast() {
     return new Scenes()
@@ -128,8 +132,8 @@ final class TraceSelectorTest {
     assertThat(scenes.amongOthers().trace(stale).text())
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
-            "  0.001 s  n1 → n3  gossip 7          not delivered: n3 is down",
             "  0.001 s  n1 → n2  gossip 7          arrives at 0.100 s",
+            "  0.001 s  n1 → n3  gossip 7          not delivered: n3 is down",
             "  0.050 s  nemesis  n3 killed",
             "  0.070 s  c2 → n2  read → []         lacks 7",
             "  0.070 s  c3 → n3  read → []         lacks 7");
@@ -274,6 +278,91 @@ final class TraceSelectorTest {
             "  0.009 s  nemesis  n1 restarted with empty memory",
             "  0.010 s  n0 → n1  told 6, 40 times",
             "  0.100 s  c0 → n0  read → 6");
+  }
+
+  /** Returns the lines of a small run's messages, all of which precede a wrong read. */
+  private static List<String> messageLines(Scenes scenes) {
+    scenes.succeeded(5000, 0, "n0", "read", "null", "6");
+    List<String> lines = scenes.trace(scenes.anomaly("wrong-sum", "n0 ended with 6.", 0)).text();
+    return lines.subList(0, lines.size() - 1);
+  }
+
+  private static Scenes withRepeatedPulls(Scenes scenes) {
+    for (int i = 1; i < 20; i++) {
+      scenes.sent(100 * i, 100 * i + 1, "n0", "n1", Fate.DELIVERED, PULL);
+    }
+    return scenes;
+  }
+
+  @Test
+  void a_folded_message_follows_what_its_node_sent_earlier_at_the_same_instant() {
+    Scenes scenes =
+        new Scenes()
+            .sent(10, 11, "n0", "n1", Fate.DELIVERED, PUSH)
+            .sent(10, 12, "n0", "n1", Fate.DELIVERED, PULL);
+
+    assertThat(messageLines(withRepeatedPulls(scenes)))
+        .containsExactly("  0.010 s  n0 → n1  push", "  0.010 s  n0 → n1  pull, 20 times");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOST", "CUT", "GONE", "PENDING"})
+  void an_undelivered_message_follows_what_its_node_sent_earlier_at_the_same_instant(Fate fate) {
+    Scenes scenes =
+        new Scenes()
+            .sent(10, 12, "n0", "n1", Fate.DELIVERED, PUSH)
+            .sent(10, 10, "n0", "n1", fate, PULL);
+
+    assertThat(messageLines(scenes))
+        .satisfiesExactly(
+            first -> assertThat(first).endsWith("push"),
+            second -> assertThat(second).contains("pull"));
+  }
+
+  @Test
+  void simultaneous_messages_are_not_grouped_by_type_or_ordered_by_arrival() {
+    Scenes scenes =
+        new Scenes()
+            .sent(0, 1, "n0", "n1", Fate.DELIVERED, PULL)
+            .sent(10, 15, "n0", "n1", Fate.DELIVERED, PUSH)
+            .sent(10, 15, "n0", "n1", Fate.DELIVERED, PULL)
+            .sent(10, 11, "n0", "n2", Fate.DELIVERED, PUSH);
+
+    assertThat(messageLines(scenes))
+        .containsExactly(
+            "  0.000 s  n0 → n1  pull",
+            "  0.010 s  n0 → n1  push",
+            "  0.010 s  n0 → n1  pull",
+            "  0.010 s  n0 → n2  push");
+  }
+
+  @Test
+  void a_message_that_arrives_after_a_later_one_of_the_same_instant_shows_its_arrival() {
+    Scenes scenes =
+        new Scenes()
+            .sent(10, 15, "n0", "n1", Fate.DELIVERED, PUSH)
+            .sent(10, 12, "n0", "n1", Fate.DELIVERED, PULL);
+
+    assertThat(messageLines(withRepeatedPulls(scenes)))
+        .containsExactly(
+            "  0.010 s  n0 → n1  push              arrives at 0.015 s",
+            "  0.010 s  n0 → n1  pull, 20 times");
+  }
+
+  @Test
+  void a_folded_message_shows_its_first_arrival_only_if_it_was_reordered() {
+    Scenes inOrder =
+        new Scenes()
+            .sent(10, 60, "n0", "n1", Fate.DELIVERED, PULL)
+            .sent(20, 70, "n0", "n1", Fate.DELIVERED, PUSH);
+    Scenes reordered =
+        new Scenes()
+            .sent(10, 60, "n0", "n1", Fate.DELIVERED, PULL)
+            .sent(10, 12, "n0", "n1", Fate.DELIVERED, PUSH);
+
+    assertThat(messageLines(withRepeatedPulls(inOrder)).getFirst()).endsWith("pull, 20 times");
+    assertThat(messageLines(withRepeatedPulls(reordered)).getFirst())
+        .endsWith("pull, 20 times    arrives at 0.060 s");
   }
 
   @Test
