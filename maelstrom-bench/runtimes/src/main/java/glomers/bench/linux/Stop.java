@@ -1,5 +1,7 @@
 package glomers.bench.linux;
 
+import glomers.bench.node.ExitPhrase;
+
 /**
  * Why a traced thread stopped or ended; see ptrace(2).
  *
@@ -39,8 +41,6 @@ record Stop(int status) {
   /** Describes how a process ended, as a phrase to append to its name. */
   String ending() {
     int signal = status & STOPPED;
-    return signal == 0
-        ? "exited with status " + (status >> 8)
-        : "was terminated by signal " + signal;
+    return signal == 0 ? ExitPhrase.of(status >> 8) : "was terminated by signal " + signal;
   }
 }

@@ -3,6 +3,7 @@ package glomers.bench.lockstep;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
+import glomers.bench.node.ExitPhrase;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.StreamGuest;
 import glomers.bench.node.origin.BlockedThread;
@@ -216,7 +217,7 @@ final class LockstepGuest extends StreamGuest {
                 Unsupported.ALTERNATIVES);
         default -> {
           int status = in.readInt();
-          return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
+          return ExitPhrase.of(status < 0 ? 128 - status : status); // as in shells
         }
       }
     }

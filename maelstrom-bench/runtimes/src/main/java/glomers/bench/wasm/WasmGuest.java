@@ -1,5 +1,6 @@
 package glomers.bench.wasm;
 
+import glomers.bench.node.ExitPhrase;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.StreamGuest;
 import glomers.bench.text.PlainText;
@@ -136,7 +137,7 @@ final class WasmGuest extends StreamGuest {
 
   private String sentence(Throwable end) {
     return switch (end) {
-      case WasiExitException exit -> "exited with status " + exit.exitCode();
+      case WasiExitException exit -> ExitPhrase.of(exit.exitCode());
       case StackOverflowError _ -> "overflowed its stack" + place(end);
       case WasmEngineException trap when trap.getCause() instanceof StackOverflowError cause ->
           sentence(cause);

@@ -1,6 +1,7 @@
 package glomers.bench.node.process;
 
 import glomers.bench.network.Packet;
+import glomers.bench.node.ExitPhrase;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.log.JvmThreadDump;
@@ -144,7 +145,7 @@ final class ProcessGuest implements Guest {
   @Override
   public void checkIsUp() {
     if (process != null && !process.isAlive()) {
-      output.crashed(output.ending("exited with status " + process.exitValue()) + lastOutput());
+      output.crashed(output.ending(ExitPhrase.of(process.exitValue())) + lastOutput());
     }
   }
 
