@@ -101,6 +101,41 @@ final class CheckOutputTest {
     assertReproduced(check(command + SMALL, bug), verdict, finding);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ``          | true  | true  | function main() {}
+          --processes | true  | true  | function main() {}
+          -- fast     | true  | false | function main() {}
+          ``          | true  | false | console.error('starting')
+          ``          | false | true  | console.error('usage: node.js WORKLOAD')
+          ``          | false | true  | process.exit(1)
+          ``          | false | false | console.error(new Error('no configuration').stack)
+          """)
+  void the_advice_for_an_exit_before_the_first_message_fits_the_status_and_the_log(
+      String options, boolean namesMainLoop, boolean namesArguments, String script)
+      throws IOException {
+    Path file = Files.writeString(folder.resolve("node.js"), script);
+    List<String> words = new ArrayList<>(List.of(file.toString(), "--no-store"));
+    ShellWords.split(options, ShellWords.Syntax.SHELL).forEach(word -> words.add(word.value()));
+
+    String out = BenchCli.run("3a --no-shrink", words.toArray(String[]::new)).out();
+
+    assertThat(out).contains("ABORTED");
+    assertThat(out.contains("nothing calls the node's main loop")).as(out).isEqualTo(namesMainLoop);
+    assertThat(out.contains("needs arguments")).as(out).isEqualTo(namesArguments);
+  }
+
+  @Test
+  void a_node_that_exits_after_its_first_message_gets_no_advice_on_starting() throws IOException {
+    assertThat(check("3b --no-shrink" + SMALL, "if (type === 'read') process.exit(0)").out())
+        .contains("exited with status 0")
+        .doesNotContain("main loop", "needs arguments");
+  }
+
   @Test
   void the_reproduce_line_of_a_failed_replay_fails() throws IOException {
     check("3b --no-shrink" + SMALL, "values.clear()");

@@ -10,6 +10,7 @@ import glomers.bench.explain.BusiestSender;
 import glomers.bench.explain.MetricLines;
 import glomers.bench.explain.SlowestValue;
 import glomers.bench.network.Packet;
+import glomers.bench.node.ExitPhrase;
 import glomers.bench.node.log.LogLine;
 import glomers.bench.project.MissingModule;
 import glomers.bench.recording.RunRecord;
@@ -132,11 +133,10 @@ final class ChallengePrinter {
     solution.regressions().originOf(failure).ifPresent(remarks::add);
     outcome.measureIntermittence().ifPresent(remarks::add);
     Optional<RunRecord> recorded = failure.run().map(CheckedRun::record);
-    if (solution.runtimes().arguments().isEmpty()
-        && recorded.filter(ChallengePrinter::mayNeedArguments).isPresent()) {
-      remarks.add(
-          "  If the program needs arguments, add them after --, and record them with --save.");
-    }
+    recorded
+        .filter(ChallengePrinter::hasEndedEarly)
+        .map(this::startAdvice)
+        .ifPresent(remarks::addAll);
     recorded
         .filter(record -> record.failure().isPresent())
         .flatMap(record ->
@@ -145,12 +145,28 @@ final class ChallengePrinter {
     return remarks;
   }
 
-  /** Returns whether a node exited before its first message, silently or with a usage text. */
-  private static boolean mayNeedArguments(RunRecord record) {
-    List<LogLine> log = record.logs().lines();
+  /** Returns whether a node exited before any node had sent a message. */
+  private static boolean hasEndedEarly(RunRecord record) {
     return record.failure().filter(failure -> !failure.ended().isEmpty()).isPresent()
-        && record.messages().stream().allMatch(message -> Packet.isClient(message.sender()))
-        && (log.isEmpty() || log.stream().anyMatch(line -> USAGE.matcher(line.text()).find()));
+        && record.messages().stream().allMatch(message -> Packet.isClient(message.sender()));
+  }
+
+  /** Names the possible causes of an early exit that fit the node's exit status and its log. */
+  private List<String> startAdvice(RunRecord record) {
+    RunRecord.Failure exit = record.failure().orElseThrow();
+    List<LogLine> log = record.logs().lines();
+    boolean hasUsage = log.stream().anyMatch(line -> USAGE.matcher(line.text()).find());
+    boolean hasLoggedCause = hasUsage || record.logs().exceptions().isPresent();
+    List<String> advice = new ArrayList<>();
+    if (ExitPhrase.isSuccess(exit.ended(), exit.sentence()) && !hasLoggedCause) {
+      advice.add(
+          "  Perhaps nothing calls the node's main loop. Check that the program calls that function, and does not only define it.");
+    }
+    if (solution.runtimes().arguments().isEmpty() && (log.isEmpty() || hasUsage)) {
+      advice.add(
+          "  If the program needs arguments, add them after --, and record them with --save.");
+    }
+    return advice;
   }
 
   /** Suggests what to do after a pass. */
