@@ -194,6 +194,8 @@ interface Reply {
   transcript?: string;
   line?: number;
   advice?: { text: string; lines: number[]; word?: string; kind?: string; isFatal?: boolean; isMissingHandler?: boolean };
+  /** The first request to a store that lacked a field. It may be harmless, so it only explains a failure. */
+  missingField?: Reply["advice"];
   /** A `ReferenceError` (`isUndeclared`) or a `TypeError` that the program handled. It may be harmless. */
   caught?: NonNullable<Reply["advice"]> & { isUndeclared: boolean };
 }

@@ -193,6 +193,7 @@ public final class Site {
                 "missing-handler.js",
                 "rejected-line.js",
                 "not-a-number.js",
+                "store-requests.js",
                 "input-tracker.js",
                 "step-limits.js",
                 "stale-store.js",

@@ -109,11 +109,16 @@ class Attempt {
   }
 
   /**
-   * Returns paragraphs with a reply's advice, and marks the line of the first.
-   * @param {Pick<Reply, "advice" | "loop" | "caught">} reply
+   * Returns paragraphs with a reply's advice, the cause of its failure and a hint, and marks the line of the first advice.
+   * @param {Pick<Reply, "advice" | "missingField" | "loop" | "caught">} reply
+   * @param {string} cause
+   * @param {string[]} kinds
    */
-  #advise(reply) {
-    return adviceOf(reply, this.text).map((advice, index) => this.#atLine(advice.text, lineOfAdvice(advice, this.text), index === 0));
+  #describe(reply, cause, kinds) {
+    return [
+      ...adviceOf(reply, this.text).map((advice, index) => this.#atLine(advice.text, lineOfAdvice(advice, this.text), index === 0)),
+      ...describeFailure(this.screen, cause, reply.missingField ? ["missing-field"] : kinds),
+    ];
   }
 
   /**
@@ -122,15 +127,14 @@ class Attempt {
    * @param {string} title
    * @param {Omit<Reply, "verdict">} reply
    */
-  #failEarly(title, { problem, isCrash, line, advice, reason }) {
+  #failEarly(title, { problem, isCrash, line, advice, missingField, reason }) {
     if (isCrash) {
       suspend(this.screen);
     }
     if (problem) {
       this.fail("Not checked", this.#atLine(problem, line));
     } else if (advice?.isFatal) {
-      const hint = describeFailure(this.screen, "", advice.kind ? [advice.kind] : []);
-      this.fail(title, ...this.#advise({ advice }), ...hint, reason ? Attempt.#report(reason) : null);
+      this.fail(title, ...this.#describe({ advice, missingField }, "", advice.kind ? [advice.kind] : []), reason ? Attempt.#report(reason) : null);
     }
     return Boolean(problem || advice?.isFatal);
   }
@@ -169,7 +173,7 @@ class Attempt {
     // The runs that follow a successful script need the worker.
     const isShown = (missed || screen.runs.length === 0) && this.#show(worker, moves);
     if (missed) {
-      this.fail("Goal not reached", ...this.#advise(last), ...describeFailure(screen, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
+      this.fail("Goal not reached", ...this.#describe(last, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
     }
     return !missed;
   }
@@ -192,7 +196,7 @@ class Attempt {
       showFailedCase(this.text, failure.transcript);
     }
     if (!this.#failEarly("Goal not reached", failure)) {
-      this.fail("Goal not reached", ...this.#advise(failure), ...describeFailure(this.screen, failure.cause ?? "", failure.kinds ?? []));
+      this.fail("Goal not reached", ...this.#describe(failure, failure.cause ?? "", failure.kinds ?? []));
     }
   }
 
@@ -217,18 +221,19 @@ class Attempt {
    */
   async explain(title, outcome, finish = (...children) => this.fail(title, ...children)) {
     const { screen } = this;
-    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], caught, bench: worker } = outcome;
+    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], missingField, caught, bench: worker } = outcome;
     if (this.#failEarly(title, outcome)) {
       return;
     }
     if (verdict === "VALID") {
-      this.fail("Passes the checkers, but exceeds the limits", listMetrics(outcome), ...describeFailure(screen, "", kinds), caught ? this.#atLine(caught.text, caught.lines[0], false) : null);
+      const request = missingField ? this.#atLine(missingField.text, lineOfAdvice(missingField, this.text)) : null;
+      this.fail("Passes the checkers, but exceeds the limits", request, listMetrics(outcome), ...describeFailure(screen, "", kinds), caught ? this.#atLine(caught.text, caught.lines[0], false) : null);
       return;
     }
-    const bug = this.#advise(outcome);
     const leniency = isValidByOtherRules ? remark("Maelstrom, the original test tool, does not check this property, so it would accept the run.") : null;
     // Only shrinking finds the cause, so a hint for the symptom could mislead.
-    const finishUnshrunk = () => finish(...bug, ...describeFailure(screen, cause, []), leniency, reason.endsWith(cause) ? null : Attempt.#report(reason));
+    const unshrunk = this.#describe(outcome, cause, []);
+    const finishUnshrunk = () => finish(...unshrunk, leniency, reason.endsWith(cause) ? null : Attempt.#report(reason));
 
     // The browser has optimized this worker's code by now, so it shrinks several times faster than a new one.
     this.#check.stop(worker);
@@ -241,8 +246,7 @@ class Attempt {
     const isShown = smallest.replay !== undefined && this.#show(worker, smallest.replay);
     const size = smallest.size ? `${smallest.size.replace(/; see --[\w-]+/, "")}. ` : "";
     finish(
-      ...(outcome.advice || outcome.loop ? bug : this.#advise({ caught, loop: smallest.loop })),
-      ...describeFailure(screen, smallest.cause, smallest.kinds ?? []),
+      ...this.#describe({ ...outcome, loop: outcome.loop ?? smallest.loop }, smallest.cause, smallest.kinds ?? []),
       leniency,
       isShown ? Attempt.#pointToCluster(`${size}The cluster replays it: select ← or Next.`) : remark(`${size}The cluster cannot replay this run, so read the report below.`),
       Attempt.#report(smallest.report ?? "", !isShown),

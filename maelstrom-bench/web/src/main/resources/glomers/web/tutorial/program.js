@@ -140,14 +140,15 @@ function lineOfLoop(stack, text) {
 
 /**
  * Returns the advice of a reply, or else the line that keeps sending messages, and also a caught error. The most likely cause is first.
- * @param {Pick<Reply, "advice" | "loop" | "caught">} reply
+ * A request that lacks a field precedes them all, and replaces the line of a loop, which usually only retries that request.
+ * @param {Pick<Reply, "advice" | "missingField" | "loop" | "caught">} reply
  * @param {string} text the program
  * @returns {NonNullable<Reply["advice"]>[]}
  */
-function adviceOf({ advice, loop, caught }, text) {
-  const line = loop && lineOfLoop(loop, text);
+function adviceOf({ advice, missingField, loop, caught }, text) {
+  const line = loop && !missingField && lineOfLoop(loop, text);
   const finding = advice ?? (line ? { text: "This line keeps sending messages.", lines: [line] } : undefined);
-  return (caught?.isUndeclared && !advice ? [caught, finding] : [finding, caught]).filter((item) => item !== undefined);
+  return [missingField, ...(caught?.isUndeclared && !advice ? [caught, finding] : [finding, caught])].filter((item) => item !== undefined);
 }
 
 /** Loads the compiled bench for `workerText`: as WebAssembly if the browser can run it, and otherwise as the slower JavaScript. */

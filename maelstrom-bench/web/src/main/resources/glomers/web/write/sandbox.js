@@ -52,12 +52,12 @@ class Bench {
       document.body.append(frame);
     });
     this.#queue = Bench.#frame.then((frame) => frame.contentWindow?.postMessage(script, "*", [port2]));
-    port1.onmessage = ({ data: { isPong, error, seconds, answer, line, advice, caught } }) => {
+    port1.onmessage = ({ data: { isPong, error, seconds, answer, line, advice, missingField, caught } }) => {
       this.#pingsLeft = Bench.#MAX_MISSED_PINGS;
       if (error !== undefined) {
         this.#fail({ problem: `The test could not run: ${error}` });
       } else if (answer !== undefined) {
-        this.#complete?.({ ...JSON.parse(answer), line, advice, caught });
+        this.#complete?.({ ...JSON.parse(answer), line, advice, missingField, caught });
       } else if (!isPong) {
         this.#silentMillis = 0;
         this.onProgress(seconds);

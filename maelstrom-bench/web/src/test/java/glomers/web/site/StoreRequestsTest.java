@@ -116,6 +116,65 @@ final class StoreRequestsTest extends SharedBrowser {
         .doesNotContain("key does not exist", "timed out");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          compare-and-set | to: sum + delta      | value: sum + delta | cas has no “to”      | return await rpc('seq-kv', {
+          compare-and-set | from: sum            | form: sum          | cas has no “from”    | return await rpc('seq-kv', {
+          compare-and-set | 'read', key: 'sum'   | 'read'             | read has no “key”    | await rpc('seq-kv', body)
+          stale-read      | value: ++writeCount  | to: ++writeCount   | write has no “value” | return rpc('seq-kv', {
+          5b              | log, [...log, msg]   | [...log, msg]      | cas has no “to”      | await rpc('lin-kv', {
+          """)
+  void a_check_begins_with_the_field_that_a_request_lacks(
+      String id, String part, String replacement, String reason, String line)
+      throws InterruptedException {
+    tutorial.playReplaced(id, part, replacement);
+
+    assertThat(tutorial.check())
+        .containsPattern("^Goal not reached\\s+Line \\d+: This " + reason)
+        .doesNotContain("keeps sending messages", "inside the loop");
+    assertThat(site.run("document.querySelector('#feedback .hint').dataset.kind"))
+        .isEqualTo("missing-field");
+    assertThat(site.await(".wrong", "\\S")).contains(line);
+  }
+
+  @Test
+  void a_missing_field_precedes_the_crash_that_it_causes() throws InterruptedException {
+    tutorial.open("compare-and-set");
+    tutorial.write(
+        site.run("current.solution")
+            .replace("from: sum,", "")
+            .replace("create_if_not_exists: true,", ""));
+
+    assertThat(tutorial.check()).containsSubsequence("cas has no “from”", "the node crashed");
+  }
+
+  @Test
+  void a_cas_that_only_creates_its_key_is_not_blamed_for_another_bug() throws InterruptedException {
+    tutorial.open("compare-and-set");
+    String creation =
+        "await rpc('seq-kv', { type: 'cas', key: 'sum', to: 0, create_if_not_exists: true }).catch(() => {});";
+    tutorial.write(
+        site.run("current.solution")
+            .replace("while (true) {", creation + "while (true) {")
+            .replace("to: sum + delta", "to: delta"));
+
+    assertThat(tutorial.check()).startsWith("Goal not reached").doesNotContain("has no “");
+  }
+
+  @Test
+  void a_missing_field_does_not_fail_a_program_that_works() throws InterruptedException {
+    tutorial.open("compare-and-set");
+    String write = "await rpc('seq-kv', { type: 'write', key: 'unused' });";
+    tutorial.write(
+        site.run("current.solution").replace("while (true) {", write + "while (true) {"));
+
+    assertThat(tutorial.check()).startsWith("Goal reached").doesNotContain("has no “");
+  }
+
   @Test
   void the_advice_on_a_rethrown_error_does_not_ask_for_the_try_block_that_is_there()
       throws InterruptedException {
