@@ -100,6 +100,15 @@ final class ScreenFilesTest {
         .isEqualTo(Course.challenges());
   }
 
+  /** A dropped message is part of many failures whose cause is another bug. */
+  @Test
+  void a_screen_that_gives_the_retries_has_no_hint_for_a_loss_alone() throws IOException {
+    assertThat(screens())
+        .filteredOn(screen -> screen.at("/chapter/id").asString().equals("transactions"))
+        .isNotEmpty()
+        .noneMatch(screen -> screen.path("hints").has("loss"));
+  }
+
   @Test
   void each_challenge_has_a_typical_wrong_solution() throws IOException {
     assertThat(Programs.read("bugs.txt").keySet())
