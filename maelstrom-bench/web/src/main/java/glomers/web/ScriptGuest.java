@@ -1,6 +1,7 @@
 package glomers.web;
 
 import glomers.bench.json.Json;
+import glomers.bench.network.Packet;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
@@ -12,9 +13,11 @@ import glomers.bench.play.Inspector;
 import glomers.core.log.RaftView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
@@ -25,6 +28,10 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>Stack traces and the source text of functions differ from those of Node.js. Reaction times
  * differ slightly from those of {@code --simulate}, which can change a seed's verdict.
+ *
+ * <p>A restarted node reads {@code init} before any message that has overtaken it, because the
+ * tutorial's helpers cannot send until they know the node's name. Only the live cluster restarts
+ * nodes, so a check keeps the command line's order.
  *
  * <p>A program exposes its Raft state by defining {@code globalThis.raftState}. That function
  * returns {@code role}, {@code term}, {@code commitIndex}, {@code timeoutMillis}, {@code
@@ -78,7 +85,11 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
 
     @Override
     public Function<Guest.World, Guest> starter(List<String> arguments) {
-      return world -> new ScriptGuest(world, nextPid++, tap);
+      Set<String> started = new HashSet<>();
+      return world -> {
+        boolean isRestart = !started.add(world.output().name());
+        return new ScriptGuest(world, nextPid++, tap, isRestart);
+      };
     }
 
     /** Restarts the PIDs for each run. */
@@ -92,9 +103,15 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
   private final JSObject process;
   private final Tap tap;
 
-  private ScriptGuest(World world, int pid, Tap tap) {
+  /** The lines that have reached a restarted node before its {@code init}. */
+  private final StringBuilder earlyInput = new StringBuilder();
+
+  private boolean awaitsInit;
+
+  private ScriptGuest(World world, int pid, Tap tap, boolean isRestart) {
     super(world);
     this.tap = tap;
+    this.awaitsInit = isRestart;
     // The command line derives both values in the same way, so a seed gives the same run.
     String wallClockOffsetNanos = "" + (world.wallClockNanos() - world.nanoTime());
     String seed = "" + world.random().nextLong(Long.MAX_VALUE);
@@ -116,8 +133,21 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
   }
 
   @Override
+  protected void delivers(Packet packet) {
+    awaitsInit = awaitsInit && !packet.type().equals("init");
+  }
+
+  @Override
   protected void addInput(byte[] line) {
     String text = new String(line, StandardCharsets.UTF_8);
+    if (awaitsInit) {
+      earlyInput.append(text);
+      return;
+    }
+    if (!earlyInput.isEmpty()) {
+      text += earlyInput;
+      earlyInput.setLength(0);
+    }
     tap.accept(world, "→", text);
     writeInput(process, text);
   }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the tutorial's screens in a real browser. */
 @Order(1)
@@ -241,6 +243,28 @@ final class TutorialTest extends SharedBrowser {
       tutorial.awaitCluster();
     }
     assertThat(site.text("#feedback")).startsWith("Goal reached");
+  }
+
+  /** Makes moves after the open screen's opening moves. */
+  private void play(String moves) throws InterruptedException {
+    site.run("run.go([...readMoves(current.moves), ...readMoves(%s)])", moves);
+    tutorial.awaitCluster();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "two-leaders, kill~n0/wait",
+    "two-leaders, kill~n0/wait/kill~n0/all/wait/all",
+    "lose-a-write, kill~n2/wait",
+    "crash-a-node, kill~n2/ask~n0~broadcast~2",
+    "diverge, 'kill~n1/ask~n0~txn~[[\"w\",1,1]]'"
+  })
+  void a_restarted_node_reads_init_before_a_message_that_was_in_flight(String id, String moves)
+      throws InterruptedException {
+    tutorial.open(id);
+    play(moves);
+    assertThat(site.text("#own")).doesNotContain("STDOUT");
+    assertThat(site.run("run.view.verdict.kind")).isNotEqualTo("crashed");
   }
 
   private void tabTo(String label) {
