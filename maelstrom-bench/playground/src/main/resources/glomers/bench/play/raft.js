@@ -101,7 +101,7 @@ class RaftDrawing {
       const state = RaftDrawing.stateOf(view, name);
       return state ? { name, ...state } : [];
     });
-    return nodes.flatMap(({ name, role, term, commitIndex }) => {
+    return nodes.flatMap(({ name, role, term, log, commitIndex }) => {
       const ahead = nodes.filter((other) => role === "leader" && other.commitIndex > commitIndex);
       if (ahead.length === 0) {
         return [];
@@ -109,6 +109,15 @@ class RaftDrawing {
       const fact = `${listed(ahead.map((other) => other.name))} ${ahead.length > 1 ? "have" : "has"} a higher commit index than the leader ${name}.`;
       if (ahead.some((other) => other.term > term)) {
         return `${fact} A later term has begun, and ${name} has not learned of it yet.`;
+      }
+      // A node shows only the end of its log, so an entry before that part is unknown rather than missing.
+      /** @type {(entry: RaftState["log"][number]) => boolean} */
+      const isMissing = (entry) => entry.index > commitIndex && entry.index >= (log[0]?.index ?? 0) && !log.some((own) => own.index === entry.index && own.term === entry.term);
+      for (const other of ahead) {
+        const lost = other.log.find((entry) => entry.index <= other.commitIndex && isMissing(entry));
+        if (lost) {
+          return `${fact} The log of ${name} lacks entry ${lost.index} of term ${lost.term}, which ${other.name} has committed. A leader never copies entries from other nodes, so that entry can be overwritten.`;
+        }
       }
       const isEarlyCommit = ahead.some((other) => other.log.some((entry) => entry.index === other.commitIndex && entry.term === term));
       return isEarlyCommit

@@ -267,6 +267,18 @@ final class TutorialTest extends SharedBrowser {
     assertThat(site.run("run.view.verdict.kind")).isNotEqualTo("crashed");
   }
 
+  @Test
+  void a_leader_is_said_to_catch_up_only_if_it_has_the_committed_entry() throws Exception {
+    tutorial.open("lose-a-write");
+    play(site.run("current.solutionMoves"));
+    assertThat(site.text(".commit-note"))
+        .contains("The log of n2 lacks entry 1 of term 1, which n1 has committed")
+        .doesNotContain("catches up");
+
+    play("ask~n1~write~[1,1]/all/all/cut~n1/wait/all/all");
+    assertThat(site.text(".commit-note")).contains("catches up").doesNotContain("lacks");
+  }
+
   private void tabTo(String label) {
     String isThere =
         "document.activeElement.matches('button') && document.activeElement.textContent.startsWith(%s)";
