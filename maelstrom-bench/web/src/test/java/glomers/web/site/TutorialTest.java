@@ -267,6 +267,15 @@ final class TutorialTest extends SharedBrowser {
     assertThat(site.run("run.view.verdict.kind")).isNotEqualTo("crashed");
   }
 
+  @ParameterizedTest
+  @CsvSource({"kill~n1, A node is down", "kill~n1/kill~n1, two different values"})
+  void one_write_and_a_crash_do_not_make_replicas_diverge(String crash, String advice)
+      throws InterruptedException {
+    tutorial.open("diverge");
+    play("ask~n0~txn~[[\"w\",1,1]]/all/all/" + crash);
+    assertThat(site.await("#feedback", advice + "|Goal reached")).startsWith("Not reached yet");
+  }
+
   @Test
   void a_leader_is_said_to_catch_up_only_if_it_has_the_committed_entry() throws Exception {
     tutorial.open("lose-a-write");
