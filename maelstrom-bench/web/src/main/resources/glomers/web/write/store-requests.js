@@ -30,7 +30,7 @@ class StoreRequests {
         this.#reads.set(key, body.msg_id);
       }
       // A cas that is meant to create its key needs no "from". That cannot be its purpose if the node has just read the key's value.
-      const isCreating = () => body.create_if_not_exists && !StoreRequests.#messagesIn(input).some(({ body: reply }) => reply.type === "read_ok" && reply.in_reply_to === this.#reads.get(key));
+      const isCreating = () => body.create_if_not_exists && !this.#hasJustRead(key, input);
       const missing = StoreRequests.#FIELDS.get(body.type)?.filter((field) => !(field in body) && !(field === "from" && isCreating())) ?? [];
       if (missing.length > 0 && /^(seq|lin|lww)-kv$/.test(dest)) {
         const text = `This ${body.type} has ${missing.map((field) => `no “${field}”`).join(" and ")}.`;
@@ -38,6 +38,16 @@ class StoreRequests {
       }
     }
     return undefined;
+  }
+
+  /**
+   * Returns whether the node's last input has the reply to its latest read of a key, with a value.
+   * @param {string} key
+   * @param {string} input
+   */
+  #hasJustRead(key, input) {
+    // The InputTracker begins a handler whenever input is parsed, so other input is left alone.
+    return input.includes('"read_ok"') && StoreRequests.#messagesIn(input).some(({ body }) => body.type === "read_ok" && body.in_reply_to === this.#reads.get(key));
   }
 
   /**
