@@ -11,6 +11,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the tutorial's screens in a real browser. */
 @Order(1)
@@ -241,6 +243,49 @@ final class TutorialTest extends SharedBrowser {
       tutorial.awaitCluster();
     }
     assertThat(site.text("#feedback")).startsWith("Goal reached");
+  }
+
+  /** Makes moves after the open screen's opening moves. */
+  private void play(String moves) throws InterruptedException {
+    site.run("run.go([...readMoves(current.moves), ...readMoves(%s)])", moves);
+    tutorial.awaitCluster();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "two-leaders, kill~n0/wait",
+    "two-leaders, kill~n0/wait/kill~n0/all/wait/all",
+    "lose-a-write, kill~n2/wait",
+    "crash-a-node, kill~n2/ask~n0~broadcast~2",
+    "diverge, 'kill~n1/ask~n0~txn~[[\"w\",1,1]]'"
+  })
+  void a_restarted_node_reads_init_before_a_message_that_was_in_flight(String id, String moves)
+      throws InterruptedException {
+    tutorial.open(id);
+    play(moves);
+    assertThat(site.text("#own")).doesNotContain("STDOUT");
+    assertThat(site.run("run.view.verdict.kind")).isNotEqualTo("crashed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill~n1, A node is down", "kill~n1/kill~n1, two different values"})
+  void one_write_and_a_crash_do_not_make_replicas_diverge(String crash, String advice)
+      throws InterruptedException {
+    tutorial.open("diverge");
+    play("ask~n0~txn~[[\"w\",1,1]]/all/all/" + crash);
+    assertThat(site.await("#feedback", advice + "|Goal reached")).startsWith("Not reached yet");
+  }
+
+  @Test
+  void a_leader_is_said_to_catch_up_only_if_it_has_the_committed_entry() throws Exception {
+    tutorial.open("lose-a-write");
+    play(site.run("current.solutionMoves"));
+    assertThat(site.text(".commit-note"))
+        .contains("The log of n2 lacks entry 1 of term 1, which n1 has committed")
+        .doesNotContain("catches up");
+
+    play("ask~n1~write~[1,1]/all/all/cut~n1/wait/all/all");
+    assertThat(site.text(".commit-note")).contains("catches up").doesNotContain("lacks");
   }
 
   private void tabTo(String label) {
