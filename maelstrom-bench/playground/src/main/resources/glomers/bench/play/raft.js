@@ -154,7 +154,7 @@ class RaftDrawing {
       "span",
       { class: isCommitted ? "entry committed" : "entry", style: `--term: var(--series-${Math.abs(term - 1) % RaftDrawing.#TERM_COLORS})` },
       element("b", {}, `T${term}`),
-      element("small", {}, Format.value(command, 8)),
+      element("small", {}, Format.value(command, 16)),
       isCommitted ? element("span", { class: "unseen" }, ", committed") : null,
     );
   }

@@ -224,7 +224,7 @@ final class PresentationTest {
   }
 
   @Test
-  void the_table_of_logs_fits_its_box_in_a_replay() throws Exception {
+  void the_table_of_logs_shows_whole_commands_within_its_box() throws Exception {
     var tutorial = new TutorialPage(site);
     tutorial.open("break-a-rule");
     tutorial.write(site.run("current.solution"));
@@ -233,7 +233,7 @@ final class PresentationTest {
     for (int width : new int[] {1366, 1100, 390, 320}) {
       site.browser.emulate(width, 768, width < 400, false);
       site.run("run.goTo(run.view.replay.diagram.lines.length)");
-      assertThat(site.text("#own .raft")).contains("Entry 3", "write 10");
+      assertThat(site.text("#own .raft")).contains("write 101", "write 104").doesNotContain("…");
       assertThat(site.run("cluster.raft.box.scrollWidth - cluster.raft.box.clientWidth"))
           .as("the overflow at %d px", width)
           .isEqualTo("0");
