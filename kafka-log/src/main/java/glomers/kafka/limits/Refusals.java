@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * too, even if the node has room again.
  *
  * <p>A node remembers only its own refusals, until it restarts or later refusals evict them. It
- * keeps the IDs of at most 65,536 requests. They take about 12 MiB, or 38 MiB if each has another
+ * keeps the IDs of at most 65,536 requests. They take about 14 MiB, or 36 MiB if each has another
  * sender, and do not count toward the memory limit. Accepted writes bypass this class, so the node
  * may not notice that a client has restarted: the same write with the same {@code msg_id} is still
  * refused.

@@ -57,7 +57,29 @@ public final class ReplyCache {
           ErrorCode.TIMEOUT,
           "this request was already executed, and its reply is no longer cached");
 
-  private record CachedReply(Body body, long heapBytes) {}
+  /** A remembered request. */
+  private static final class Entry {
+    final RequestId id;
+
+    /**
+     * The message for which the handler ran, or null. Its ID cannot be computed again, because the
+     * handler may have changed it. The reference is weak, because requests may be large.
+     */
+    WeakReference<Message<?>> message;
+
+    /** The reply to a duplicate, or null while the request is in progress. */
+    Body reply;
+
+    long replyBytes;
+    boolean isForgotten;
+
+    Entry(RequestId id) {
+      this.id = id;
+    }
+  }
+
+  /** Stands for a request that the cache does not remember. */
+  private static final Entry UNKNOWN = new Entry(null);
 
   private final Context context;
   private final int requestsPerSession;
@@ -65,20 +87,14 @@ public final class ReplyCache {
   /** By sender, least recently active first. */
   private final LinkedHashMap<String, Session> sessions = new LinkedHashMap<>();
 
-  /** Oldest first. */
-  private final LinkedHashMap<RequestId, CachedReply> replies = new LinkedHashMap<>();
-
-  /**
-   * The message for which each handler ran. Its ID cannot be computed again, because the handler
-   * may have changed it. The references are weak, because requests may be large.
-   */
-  private final Map<RequestId, WeakReference<Message<?>>> handled = new HashMap<>();
+  /** The entries whose replies are cached, oldest reply first. */
+  private final LinkedHashMap<RequestId, Entry> replies = new LinkedHashMap<>();
 
   private int requestCount;
   private long replyBytes;
 
   /** The request to which {@link #reply} is replying, or null. */
-  private RequestId replyingTo;
+  private Entry replyingTo;
 
   /** Creates an empty cache that remembers the last 512 requests of each sender. */
   public ReplyCache(Context context) {
@@ -110,28 +126,32 @@ public final class ReplyCache {
     Optional<RequestId> id = idOf(request);
     if (id.isEmpty()) {
       handler.run();
-    } else if (admit(id.get())) {
-      execute(request, id.get(), handler);
-    } else if (sessions.get(request.src()).isCompleted(id.get())) {
-      context.reply(request, cachedReply(id.get()));
+      return;
+    }
+    Session session = activate(request.src());
+    Entry earlier = session.requests.get(id.get());
+    if (earlier == null) {
+      execute(request, admit(session, id.get()), handler);
+    } else if (earlier.reply != null) {
+      context.reply(request, earlier.reply);
     }
   }
 
-  private void execute(Message<?> request, RequestId id, Runnable handler) {
-    handled.put(id, new WeakReference<>(request));
+  private void execute(Message<?> request, Entry entry, Runnable handler) {
+    entry.message = new WeakReference<>(request);
     context.observeReply(
         request,
         reply -> {
           // A sender that reuses a msg_id can have several requests that wait for this reply.
-          if (replyingTo == null || replyingTo.equals(id)) {
-            complete(id, reply);
+          if (replyingTo == null || replyingTo == entry) {
+            complete(entry, reply);
           }
         });
     try {
       handler.run();
     } catch (RuntimeException e) {
       // Inside another message's handler, the runtime would send this error to that sender instead.
-      offer(id, RequestFailed.replyFor(e));
+      offer(entry, RequestFailed.replyFor(e));
       throw e;
     }
   }
@@ -141,20 +161,19 @@ public final class ReplyCache {
    * as a timeout, later retries get the new reply instead. A late timeout replaces nothing.
    */
   public void reply(Message<?> request, Body body) {
-    Optional<RequestId> id = idOf(request);
-    replyingTo = id.orElse(null);
+    Optional<Entry> entry = entryOf(request);
+    replyingTo = entry.orElse(UNKNOWN);
     try {
       context.reply(request, body);
     } finally {
       replyingTo = null;
     }
-    id.ifPresent(answered -> offer(answered, body));
+    entry.ifPresent(known -> offer(known, body));
   }
 
   /** Returns whether {@link #once} would treat a request as a duplicate. */
   public boolean isDuplicate(Message<?> request) {
-    Session session = sessions.get(request.src());
-    return session != null && idOf(request).filter(session.requests::containsKey).isPresent();
+    return entryOf(request).isPresent();
   }
 
   /**
@@ -162,102 +181,117 @@ public final class ReplyCache {
    * handler in {@link #once} changes the request.
    */
   public Optional<RequestId> idOf(Message<?> request) {
-    Session session = sessions.get(request.src());
-    if (session != null && request.msgId().isPresent()) {
-      RequestId latest = session.latestByMsgId.get(request.msgId().getAsLong());
-      WeakReference<Message<?>> message = handled.get(latest);
-      if (message != null && message.get() == request) {
-        return Optional.of(latest);
-      }
-    }
-    return RequestId.of(request, context);
+    Entry entry = executedFor(request);
+    return entry != null ? Optional.of(entry.id) : RequestId.of(request, context);
   }
 
   /** Records that a request was executed before a restart. A retry gets error 0. */
   public void restore(RequestId id) {
-    admit(id);
-    sessions.get(id.client()).markCompleted(id);
+    Entry entry = restored(id);
+    entry.reply = entry.reply == null ? EVICTED : entry.reply;
   }
 
   /** Records that a request was executed before a restart. A retry gets the given reply. */
   public void restore(RequestId id, Body reply) {
-    admit(id);
-    complete(id, context.snapshotOfReply(reply));
+    complete(restored(id), context.snapshotOfReply(reply));
   }
 
   /** Returns the IDs of the completed requests, in the order in which to {@link #restore} them. */
   public List<RequestId> snapshot() {
     List<RequestId> ids = new ArrayList<>();
     for (Session session : sessions.values()) {
-      session.requests.keySet().stream().filter(session::isCompleted).forEach(ids::add);
+      session.requests.values().stream()
+          .filter(entry -> entry.reply != null)
+          .forEach(entry -> ids.add(entry.id));
     }
     return ids;
   }
 
-  /** Adds a request to its sender's session, and returns false if it was there already. */
-  private boolean admit(RequestId id) {
-    Session session = sessions.remove(id.client());
-    session = session == null ? new Session() : session;
-    sessions.put(id.client(), session);
-    if (session.requests.containsKey(id)) {
-      return false;
+  /** Returns the entry whose handler ran for this very message, or null. */
+  private Entry executedFor(Message<?> request) {
+    Session session = sessions.get(request.src());
+    if (session == null || request.msgId().isEmpty()) {
+      return null;
     }
+    Entry latest = session.latestByMsgId.get(request.msgId().getAsLong());
+    return latest != null && latest.message != null && latest.message.get() == request
+        ? latest
+        : null;
+  }
+
+  private Optional<Entry> entryOf(Message<?> request) {
+    Session session = sessions.get(request.src());
+    return session == null
+        ? Optional.empty()
+        : Optional.ofNullable(executedFor(request))
+            .or(() -> RequestId.of(request, context).map(session.requests::get));
+  }
+
+  private Entry restored(RequestId id) {
+    Session session = activate(id.client());
+    Entry earlier = session.requests.get(id);
+    return earlier != null ? earlier : admit(session, id);
+  }
+
+  /** Returns a sender's session, and makes it the most recently active one. */
+  private Session activate(String sender) {
+    Session session = sessions.remove(sender);
+    session = session == null ? new Session() : session;
+    sessions.put(sender, session);
+    return session;
+  }
+
+  /** Adds a new request to its sender's session. */
+  private Entry admit(Session session, RequestId id) {
     if (session.hasRestarted(id)) {
       session.shrinkTo(0);
     }
-    session.add(id);
+    Entry entry = session.add(id);
     session.shrinkTo(requestsPerSession);
     while (requestCount > MAX_REQUESTS && sessions.size() > 1) {
       sessions.remove(sessions.keySet().iterator().next()).shrinkTo(0);
     }
-    return true;
+    return entry;
   }
 
   /** Caches a reply that the runtime may not have sent. It replaces only an error. */
-  private void offer(RequestId id, Body reply) {
-    Session session = sessions.get(id.client());
-    if (session == null || !session.requests.containsKey(id)) {
-      return;
-    }
-    Body cached = cachedReply(id);
+  private void offer(Entry entry, Body reply) {
     // The evicted reply may have been a success, which no error must replace.
     boolean mayReplace =
-        !(reply instanceof ErrorReply error && (error.is(ErrorCode.TIMEOUT) || cached == EVICTED));
-    if (!session.isCompleted(id) || cached instanceof ErrorReply && mayReplace) {
-      complete(id, context.snapshotOfReply(reply));
+        !(reply instanceof ErrorReply error
+            && (error.is(ErrorCode.TIMEOUT) || entry.reply == EVICTED));
+    if (entry.reply == null || entry.reply instanceof ErrorReply && mayReplace) {
+      complete(entry, context.snapshotOfReply(reply));
     }
   }
 
-  private Body cachedReply(RequestId id) {
-    CachedReply cached = replies.get(id);
-    return cached == null ? EVICTED : cached.body();
-  }
-
-  private void complete(RequestId id, Body snapshot) {
-    Session session = sessions.get(id.client());
-    if (session == null || !session.markCompleted(id)) {
+  private void complete(Entry entry, Body snapshot) {
+    if (entry.isForgotten) {
       return;
     }
-    evictReply(id);
-    CachedReply cached = new CachedReply(snapshot, context.heapBytes(snapshot));
-    replies.put(id, cached);
-    replyBytes += cached.heapBytes();
+    evictReply(entry);
+    entry.reply = snapshot;
+    entry.replyBytes = context.heapBytes(snapshot);
+    replies.put(entry.id, entry);
+    replyBytes += entry.replyBytes;
     while (replyBytes > MAX_BYTES && replies.size() > 1) {
-      evictReply(replies.keySet().iterator().next());
+      evictReply(replies.values().iterator().next());
     }
   }
 
-  private void evictReply(RequestId id) {
-    CachedReply evicted = replies.remove(id);
-    replyBytes -= evicted == null ? 0 : evicted.heapBytes();
+  private void evictReply(Entry entry) {
+    if (entry.reply != null && replies.remove(entry.id) != null) {
+      replyBytes -= entry.replyBytes;
+      entry.reply = EVICTED;
+    }
   }
 
   /** The recent requests of one sender. */
   private final class Session {
-    /** Whether each request is completed, oldest first. */
-    private final LinkedHashMap<RequestId, Boolean> requests = new LinkedHashMap<>();
+    /** Oldest first. */
+    private final LinkedHashMap<RequestId, Entry> requests = new LinkedHashMap<>();
 
-    private final Map<Long, RequestId> latestByMsgId = new HashMap<>();
+    private final Map<Long, Entry> latestByMsgId = new HashMap<>();
     private long lastMsgId;
 
     /**
@@ -268,28 +302,21 @@ public final class ReplyCache {
       return id.msgId() < lastMsgId && latestByMsgId.containsKey(id.msgId());
     }
 
-    void add(RequestId id) {
-      requests.put(id, false);
-      latestByMsgId.put(id.msgId(), id);
+    Entry add(RequestId id) {
+      Entry entry = new Entry(id);
+      requests.put(id, entry);
+      latestByMsgId.put(id.msgId(), entry);
       lastMsgId = id.msgId();
       requestCount++;
-    }
-
-    boolean isCompleted(RequestId id) {
-      return requests.get(id);
-    }
-
-    /** Returns false if the request is no longer remembered. */
-    boolean markCompleted(RequestId id) {
-      return requests.replace(id, true) != null;
+      return entry;
     }
 
     void shrinkTo(int size) {
       while (requests.size() > size) {
-        RequestId oldest = requests.pollFirstEntry().getKey();
-        latestByMsgId.remove(oldest.msgId(), oldest);
-        handled.remove(oldest);
+        Entry oldest = requests.pollFirstEntry().getValue();
+        latestByMsgId.remove(oldest.id.msgId(), oldest);
         evictReply(oldest);
+        oldest.isForgotten = true;
         requestCount--;
       }
     }

@@ -3,6 +3,7 @@ package glomers.core.node;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import glomers.core.message.Message;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -31,5 +32,11 @@ public record RequestId(String client, long msgId, long fingerprint) {
   public static RequestId orRandom(Message<?> request, Context context) {
     return of(request, context)
         .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
+  }
+
+  /** Equals the default hash, which is slow under the C1 compiler with which nodes run. */
+  @Override
+  public int hashCode() {
+    return 31 * (31 * Objects.hashCode(client) + Long.hashCode(msgId)) + Long.hashCode(fingerprint);
   }
 }
