@@ -82,7 +82,8 @@ import org.commonmark.parser.Parser;
  * <p>A failure has several kinds, and the first that has a hint is used:
  *
  * <ul>
- *   <li>{@code missing-field} if a request to a store lacked a field. It replaces all other kinds.
+ *   <li>{@code missing-field} if a request to a store lacked a field. It replaces all other kinds,
+ *       unless the run only exceeds a limit.
  *   <li>A combination, such as {@code loss+divergence}, if the failure has all of its parts.
  *   <li>The cause: {@code store-race}, {@code protocol}, {@code no-reply}, {@code storm}, {@code
  *       growth}, {@code shared-key}, {@code refused-commit}, {@code no-replication}, {@code loss},

@@ -120,8 +120,8 @@ async function answer(request) {
   figure.removeAttribute("aria-busy");
   figure.classList.remove("stale");
   const { problem, line, isCrash } = view;
-  // Programs often catch a TypeError on purpose, so only a failed check mentions it.
-  const [advice] = adviceOf({ ...view, caught: view.caught?.isUndeclared ? view.caught : undefined }, playedText);
+  // Programs often catch a TypeError on purpose, and a missing field may be harmless, so only a failed check mentions them.
+  const [advice] = adviceOf({ ...view, missingField: undefined, caught: view.caught?.isUndeclared ? view.caught : undefined }, playedText);
   if (isCrash) {
     suspend(current);
   }

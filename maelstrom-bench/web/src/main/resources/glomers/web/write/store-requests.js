@@ -29,7 +29,7 @@ class StoreRequests {
       if (body.type === "read") {
         this.#reads.set(key, body.msg_id);
       }
-      // A cas that is meant to create its key needs no "from". That cannot be its purpose if the node has just read the key's value.
+      // A cas that is meant to create its key needs no "from". A cas does not create a key whose value the node has just read.
       const isCreating = () => body.create_if_not_exists && !this.#hasJustRead(key, input);
       const missing = StoreRequests.#FIELDS.get(body.type)?.filter((field) => !(field in body) && !(field === "from" && isCreating())) ?? [];
       if (missing.length > 0 && /^(seq|lin|lww)-kv$/.test(dest)) {
@@ -41,13 +41,15 @@ class StoreRequests {
   }
 
   /**
-   * Returns whether the node's last input has the reply to its latest read of a key, with a value.
+   * Returns whether the node's last input was only the reply to its latest read of a key, with a value. If the input had other
+   * messages too, another handler may be sending the request.
    * @param {string} key
    * @param {string} input
    */
   #hasJustRead(key, input) {
     // The InputTracker begins a handler whenever input is parsed, so other input is left alone.
-    return input.includes('"read_ok"') && StoreRequests.#messagesIn(input).some(({ body }) => body.type === "read_ok" && body.in_reply_to === this.#reads.get(key));
+    const [first, ...others] = input.includes('"read_ok"') ? StoreRequests.#messagesIn(input) : [];
+    return others.length === 0 && first?.body.type === "read_ok" && first.body.in_reply_to === this.#reads.get(key);
   }
 
   /**
