@@ -1,8 +1,8 @@
 package glomers.bench.node;
 
 /**
- * The words in which every runtime reports a node's exit. A run's record has the exit status only
- * in these words, so this class both writes and recognizes them.
+ * The words in which the bench's runtimes report a node's exit. A run's record has the exit status
+ * only in these words, so this class both writes and recognizes them.
  */
 public final class ExitPhrase {
 
