@@ -78,9 +78,6 @@ public final class ReplyCache {
     }
   }
 
-  /** Stands for a request that the cache does not remember. */
-  private static final Entry UNKNOWN = new Entry(null);
-
   private final Context context;
   private final int requestsPerSession;
 
@@ -93,7 +90,8 @@ public final class ReplyCache {
   private int requestCount;
   private long replyBytes;
 
-  /** The request to which {@link #reply} is replying, or null. */
+  // Whether reply() is sending, and to which entry. The entry is null for a forgotten request.
+  private boolean isReplying;
   private Entry replyingTo;
 
   /** Creates an empty cache that remembers the last 512 requests of each sender. */
@@ -143,7 +141,7 @@ public final class ReplyCache {
         request,
         reply -> {
           // A sender that reuses a msg_id can have several requests that wait for this reply.
-          if (replyingTo == null || replyingTo == entry) {
+          if (!isReplying || replyingTo == entry) {
             complete(entry, reply);
           }
         });
@@ -162,10 +160,12 @@ public final class ReplyCache {
    */
   public void reply(Message<?> request, Body body) {
     Optional<Entry> entry = entryOf(request);
-    replyingTo = entry.orElse(UNKNOWN);
+    isReplying = true;
+    replyingTo = entry.orElse(null);
     try {
       context.reply(request, body);
     } finally {
+      isReplying = false;
       replyingTo = null;
     }
     entry.ifPresent(known -> offer(known, body));
