@@ -166,6 +166,48 @@ final class StoreRequestsTest extends SharedBrowser {
   }
 
   @Test
+  void a_cas_needs_from_only_if_nothing_but_the_read_of_its_key_can_have_caused_it()
+      throws InterruptedException {
+    tutorial.open("compare-and-set");
+    String readOk =
+        """
+        {"src":"seq-kv","dest":"n0","body":{"type":"read_ok","in_reply_to":1,"value":3}}
+        """;
+    String add =
+        """
+        {"src":"c1","dest":"n0","body":{"type":"add","msg_id":1,"delta":1}}
+        """;
+
+    assertThat(adviceOnCreatingCasAfter(readOk)).isEqualTo("This cas has no “from”.");
+    assertThat(adviceOnCreatingCasAfter(readOk + add)).isEmpty();
+    assertThat(adviceOnCreatingCasAfter(add + readOk)).isEmpty();
+  }
+
+  /** Returns the advice on a node that reads a key, receives some input, and creates the key. */
+  private String adviceOnCreatingCasAfter(String input) {
+    return site.run(
+        """
+        {
+          const requests = new StoreRequests();
+          const send = (body, input) => requests.advise(JSON.stringify({ dest: 'seq-kv', body }), input, () => []);
+          send({ type: 'read', key: 'sum', msg_id: 1 }, '');
+          send({ type: 'cas', key: 'sum', to: 0, create_if_not_exists: true }, %s)?.text ?? '';
+        }
+        """,
+        input);
+  }
+
+  @Test
+  void the_cluster_marks_a_crash_instead_of_a_harmless_request() throws InterruptedException {
+    String write = "await rpc('seq-kv', { type: 'write', key: 'unused' });\n";
+    tutorial.playReplaced("compare-and-set", "while (true) {", write + "null.x;\nwhile (true) {");
+
+    assertThat(site.run("run.view.missingField.text")).contains("write has no “value”");
+    assertThat(site.text("#problem")).contains("TypeError").doesNotContain("has no “");
+    assertThat(site.await(".wrong", "\\S")).contains("null.x");
+  }
+
+  @Test
   void a_missing_field_does_not_fail_a_program_that_works() throws InterruptedException {
     tutorial.open("compare-and-set");
     String write = "await rpc('seq-kv', { type: 'write', key: 'unused' });";
