@@ -47,8 +47,9 @@ public interface Context {
 
   /**
    * Passes a {@linkplain #snapshotOfReply snapshot} of the next reply to a request to an observer,
-   * whichever code sends that reply. This includes the error reply that an exception causes. A
-   * {@link ReplyCache} uses this method to learn what the node has sent.
+   * whichever code sends that reply. This includes the error reply that an exception causes, but
+   * not the reply of a retry's own handler. A {@link ReplyCache} uses this method to learn what the
+   * node has sent.
    */
   void observeReply(Message<?> request, Consumer<Body> observer);
 

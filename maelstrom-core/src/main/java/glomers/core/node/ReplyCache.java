@@ -90,10 +90,6 @@ public final class ReplyCache {
   private int requestCount;
   private long replyBytes;
 
-  // Whether reply() is sending, and to which entry. The entry is null for a forgotten request.
-  private boolean isReplying;
-  private Entry replyingTo;
-
   /** Creates an empty cache that remembers the last 512 requests of each sender. */
   public ReplyCache(Context context) {
     this(context, MIN_REQUESTS_PER_SESSION);
@@ -137,14 +133,7 @@ public final class ReplyCache {
 
   private void execute(Message<?> request, Entry entry, Runnable handler) {
     entry.message = new WeakReference<>(request);
-    context.observeReply(
-        request,
-        reply -> {
-          // A sender that reuses a msg_id can have several requests that wait for this reply.
-          if (!isReplying || replyingTo == entry) {
-            complete(entry, reply);
-          }
-        });
+    context.observeReply(request, reply -> offer(entry, reply));
     try {
       handler.run();
     } catch (RuntimeException e) {
@@ -156,19 +145,12 @@ public final class ReplyCache {
 
   /**
    * Sends a reply, like {@link Context#reply}. If the node has already replied with an error, such
-   * as a timeout, later retries get the new reply instead. A late timeout replaces nothing.
+   * as a timeout, later retries get the new reply instead. A late timeout replaces nothing, and
+   * nothing replaces a result.
    */
   public void reply(Message<?> request, Body body) {
-    Optional<Entry> entry = entryOf(request);
-    isReplying = true;
-    replyingTo = entry.orElse(null);
-    try {
-      context.reply(request, body);
-    } finally {
-      isReplying = false;
-      replyingTo = null;
-    }
-    entry.ifPresent(known -> offer(known, body));
+    context.reply(request, body);
+    entryOf(request).ifPresent(entry -> offer(entry, body));
   }
 
   /** Returns whether {@link #once} would treat a request as a duplicate. */
@@ -254,7 +236,7 @@ public final class ReplyCache {
     return entry;
   }
 
-  /** Caches a reply that the runtime may not have sent. It replaces only an error. */
+  /** Caches a request's first reply. A later reply replaces only an error. */
   private void offer(Entry entry, Body reply) {
     // The evicted reply may have been a success, which no error must replace.
     boolean mayReplace =

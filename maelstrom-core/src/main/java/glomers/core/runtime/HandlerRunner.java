@@ -10,6 +10,7 @@ import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;
 import glomers.core.runtime.wire.MessageEncoder;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +39,9 @@ final class HandlerRunner {
   /** The request that the running handler, timer or callback works for, or null. */
   private OpenRequest current;
 
+  /** The message whose handler is running, or null in a timer or a callback. */
+  private Message<?> delivered;
+
   /** The peer's call that the running handler has not answered yet, or null. */
   private Message<?> openPeerCall;
 
@@ -63,7 +67,7 @@ final class HandlerRunner {
     OpenRequest request = recent.unansweredOr(new OpenRequest(message)); // a retry joins the first
     request.owedReplies++;
     unansweredCount += request.msgId.isPresent() ? 1 : 0;
-    run(() -> NodeLog.describe(message), request, handler);
+    runHandler(message, request, handler);
     if (!request.isAnswered()) {
       recent.addUnanswered(request);
     }
@@ -71,8 +75,8 @@ final class HandlerRunner {
 
   /** Runs the handler of a peer message, which may refuse it with {@link RequestFailed}. */
   void runPeerHandler(Message<?> message, Runnable handler) {
-    run(
-        () -> NodeLog.describe(message),
+    runHandler(
+        message,
         null,
         () -> {
           openPeerCall = message.msgId().isPresent() ? message : null;
@@ -84,6 +88,15 @@ final class HandlerRunner {
             openPeerCall = null;
           }
         });
+  }
+
+  private void runHandler(Message<?> message, OpenRequest request, Runnable handler) {
+    delivered = message;
+    try {
+      run(() -> NodeLog.describe(message), request, handler);
+    } finally {
+      delivered = null;
+    }
   }
 
   /** Schedules an action that works for a request, or for none if the request is null. */
@@ -126,13 +139,13 @@ final class HandlerRunner {
   void reply(Message<?> message, Body body) {
     OpenRequest request = recent.find(message, current);
     if (request != null) {
-      replyIfOwed(request, body);
+      replyIfOwed(request, message, body);
     } else if (message.body() instanceof PeerMessage && !requestType.isInstance(message.body())) {
-      transmit(message.src(), message.msgId(), body);
+      transmit(new OpenRequest(message), message, body);
       openPeerCall = message == openPeerCall ? null : openPeerCall;
     } else if (!recent.wasAnswered(message)) {
       // This node has no record of the request: it is too old, or another node has received it.
-      transmit(message.src(), message.msgId(), body);
+      transmit(new OpenRequest(message), message, body);
       unansweredCount -=
           message.msgId().isPresent() && requestType.isInstance(message.body()) ? 1 : 0;
     }
@@ -141,7 +154,12 @@ final class HandlerRunner {
   /** Implements {@link Context#observeReply}. */
   void observeReply(Message<?> request, Consumer<Body> observer) {
     if (request.msgId().isPresent()) {
-      observers.add(request.src(), request.msgId(), observer);
+      // The request may be a copy of the delivered message, to which the node then replies.
+      boolean isDelivered =
+          delivered != null
+              && delivered.src().equals(request.src())
+              && delivered.msgId().equals(request.msgId());
+      observers.add(isDelivered ? delivered : request, observer);
     }
   }
 
@@ -161,11 +179,11 @@ final class HandlerRunner {
     }
   }
 
-  private void replyIfOwed(OpenRequest request, Body body) {
+  private void replyIfOwed(OpenRequest request, Message<?> message, Body body) {
     if (request.isAnswered()) {
       return;
     }
-    transmit(request.src, request.msgId, body); // if this throws, the reply is still owed
+    transmit(request, message, body); // if this throws, the reply is still owed
     request.owedReplies--;
     request.isAnsweredByOwnWork = request == current;
     unansweredCount -= request.msgId.isPresent() ? 1 : 0;
@@ -174,21 +192,26 @@ final class HandlerRunner {
     }
   }
 
-  /** Sends a reply, unless its request had no {@code msg_id}. */
-  private void transmit(String dest, OptionalLong inReplyTo, Body body) {
-    if (inReplyTo.isEmpty()) {
+  /**
+   * Sends a reply, unless its request had no {@code msg_id}.
+   *
+   * @param message the message that the reply is for, or null if a timer or a callback has thrown
+   */
+  private void transmit(OpenRequest request, Message<?> message, Body body) {
+    if (request.msgId.isEmpty()) {
       return;
     }
-    boolean isObserved = observers.isObserved(dest, inReplyTo);
-    Body sent = isObserved ? snapshotOfReply(body) : body;
+    List<ReplyObservers.Observer> waiting = observers.of(request, message, message != delivered);
+    Body sent = waiting.isEmpty() ? body : snapshotOfReply(body);
     try {
-      platform.transmit(new Message<>(self, dest, sent, OptionalLong.empty(), inReplyTo));
+      platform.transmit(
+          new Message<>(self, request.src, sent, OptionalLong.empty(), request.msgId));
     } catch (MessageEncoder.TooLarge e) {
-      transmit(dest, inReplyTo, errorFor(e));
+      transmit(request, message, errorFor(e));
       return;
     }
-    if (isObserved) {
-      observers.report(dest, inReplyTo, sent);
+    if (!waiting.isEmpty()) {
+      observers.report(request, waiting, sent);
     }
   }
 
@@ -216,7 +239,7 @@ final class HandlerRunner {
         throw new NodeFailure(work, e);
       }
     }
-    replyIfOwed(request, RequestFailed.replyFor(e));
+    replyIfOwed(request, delivered, RequestFailed.replyFor(e));
   }
 
   /** Sends a refusal to the peer that waits for a reply, or else logs it. */

@@ -22,12 +22,8 @@ public final class OpenRequest {
   boolean isAnsweredByOwnWork;
 
   OpenRequest(Message<?> request) {
-    this(request.src(), request.msgId());
-  }
-
-  OpenRequest(String src, OptionalLong msgId) {
-    this.src = src;
-    this.msgId = msgId;
+    this.src = request.src();
+    this.msgId = request.msgId();
   }
 
   /** Returns whether the node has replied to every delivery of the request. */

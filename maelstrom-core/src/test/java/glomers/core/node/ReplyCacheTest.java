@@ -286,6 +286,81 @@ final class ReplyCacheTest {
   }
 
   @Test
+  void the_reply_to_a_duplicate_is_not_cached_for_another_request_with_its_msg_id() {
+    Body original = replyTo(FIRST);
+    Message<?> waiting = start(withOtherContent(FIRST));
+    assertThat(replyTo(FIRST)).isEqualTo(original);
+    cache.reply(waiting, OK);
+
+    assertThat(replyTo(withOtherContent(FIRST))).isEqualTo(OK);
+  }
+
+  @Test
+  void the_reply_to_a_request_from_before_a_restart_is_not_cached_for_the_new_request() {
+    Message<?> older = start(FIRST);
+    start(SECOND);
+    Message<?> newer = start(withOtherContent(FIRST));
+    context.reply(older, new Ok(List.of()));
+    context.reply(newer, OK);
+
+    assertThat(replyTo(withOtherContent(FIRST))).isEqualTo(OK);
+  }
+
+  @ParameterizedTest(name = "from {0}")
+  @ValueSource(strings = {"c1", "n1"})
+  void a_reply_to_a_retry_outside_once_is_not_cached(String sender) {
+    Message<?> call = callFrom(sender);
+    Message<?> waiting = start(call);
+    handler = _ -> fail(new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy"));
+    assertError(node.retry(call), ErrorCode.TEMPORARILY_UNAVAILABLE);
+    handler = retry -> context.reply(retry, new Ok(List.of()));
+    node.retry(call);
+    assertThat(executes(call)).isFalse();
+    assertThat(node.repliesTo(call)).isEmpty();
+
+    context.reply(waiting, OK);
+    assertThat(replyTo(call)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_reply_to_a_copy_of_the_request_is_cached() {
+    deliver(FIRST, _ -> context.reply(withOtherContent(FIRST), OK));
+    start(SECOND);
+    cache.reply(withOtherContent(SECOND), OK);
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+    assertThat(replyTo(SECOND)).isEqualTo(OK);
+  }
+
+  @Test
+  void once_accepts_a_copy_of_the_request() {
+    handler = received -> cache.once(FIRST, () -> context.reply(received, OK));
+    node.resubmit(FIRST);
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
+  void a_timeout_that_a_wrapper_of_the_context_delays_replaces_no_result() {
+    cache =
+        new ReplyCache(
+            new ForwardingContext(context) {
+              @Override
+              public void reply(Message<?> request, Body body) {
+                after(LATER, () -> super.reply(request, body));
+              }
+            });
+    Message<?> waiting = start(FIRST);
+    cache.reply(waiting, TIMEOUT);
+    cache.reply(waiting, OK);
+    node.advance(LATER);
+    executes(FIRST);
+    node.advance(LATER);
+
+    assertThat(node.replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
   void a_reply_that_is_too_large_to_send_is_cached_as_its_error() {
     var huge = new EchoOk(StringNode.valueOf("x".repeat(MessageEncoder.MAX_MESSAGE_BYTES)));
     deliver(FIRST, request -> cache.reply(request, huge));
