@@ -47,9 +47,11 @@ public interface Context {
 
   /**
    * Passes a {@linkplain #snapshotOfReply snapshot} of the next reply to a request to an observer,
-   * whichever code sends that reply. This includes the error reply that an exception causes, but
-   * not the reply of a retry's own handler. A {@link ReplyCache} uses this method to learn what the
-   * node has sent.
+   * whichever code sends that reply. This includes the error reply that an exception causes. A
+   * {@link ReplyCache} uses this method to learn what the node has sent.
+   *
+   * <p>A retry is a separate message, whose reply the observer gets only if it observes that
+   * message too. An observer of several attempts gets only the first reply.
    */
   void observeReply(Message<?> request, Consumer<Body> observer);
 

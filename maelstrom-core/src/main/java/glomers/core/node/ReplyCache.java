@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Deduplicates requests: a retried or duplicated request takes effect once and gets the same reply.
@@ -57,8 +58,8 @@ public final class ReplyCache {
           ErrorCode.TIMEOUT,
           "this request was already executed, and its reply is no longer cached");
 
-  /** A remembered request. */
-  private static final class Entry {
+  /** A remembered request, which observes its own reply. */
+  private final class Entry implements Consumer<Body> {
     final RequestId id;
 
     /**
@@ -75,6 +76,11 @@ public final class ReplyCache {
 
     Entry(RequestId id) {
       this.id = id;
+    }
+
+    @Override
+    public void accept(Body sent) {
+      offer(this, sent);
     }
   }
 
@@ -128,12 +134,14 @@ public final class ReplyCache {
       execute(request, admit(session, id.get()), handler);
     } else if (earlier.reply != null) {
       context.reply(request, earlier.reply);
+    } else {
+      context.observeReply(request, earlier); // the node may reply to either attempt
     }
   }
 
   private void execute(Message<?> request, Entry entry, Runnable handler) {
     entry.message = new WeakReference<>(request);
-    context.observeReply(request, reply -> offer(entry, reply));
+    context.observeReply(request, entry);
     try {
       handler.run();
     } catch (RuntimeException e) {
@@ -146,7 +154,7 @@ public final class ReplyCache {
   /**
    * Sends a reply, like {@link Context#reply}. If the node has already replied with an error, such
    * as a timeout, later retries get the new reply instead. A late timeout replaces nothing, and
-   * nothing replaces a result.
+   * nothing replaces a cached result.
    */
   public void reply(Message<?> request, Body body) {
     context.reply(request, body);

@@ -91,6 +91,7 @@ final class HandlerRunner {
   }
 
   private void runHandler(Message<?> message, OpenRequest request, Runnable handler) {
+    observers.noteDelivery(message);
     delivered = message;
     try {
       run(() -> NodeLog.describe(message), request, handler);
@@ -154,12 +155,7 @@ final class HandlerRunner {
   /** Implements {@link Context#observeReply}. */
   void observeReply(Message<?> request, Consumer<Body> observer) {
     if (request.msgId().isPresent()) {
-      // The request may be a copy of the delivered message, to which the node then replies.
-      boolean isDelivered =
-          delivered != null
-              && delivered.src().equals(request.src())
-              && delivered.msgId().equals(request.msgId());
-      observers.add(isDelivered ? delivered : request, observer);
+      observers.add(request, observer);
     }
   }
 
@@ -201,7 +197,7 @@ final class HandlerRunner {
     if (request.msgId.isEmpty()) {
       return;
     }
-    List<ReplyObservers.Observer> waiting = observers.of(request, message, message != delivered);
+    List<Consumer<Body>> waiting = observers.of(request, message);
     Body sent = waiting.isEmpty() ? body : snapshotOfReply(body);
     try {
       platform.transmit(

@@ -13,28 +13,40 @@ import java.util.function.Consumer;
  * The observers that wait for the reply to a client's request or a peer's call. Not thread-safe.
  *
  * <p>Several messages may share a sender and a {@code msg_id}: a request and its retry, or two
- * requests of a sender that has restarted. Each observer therefore waits for the reply to one
- * message. A node may also reply to its own copy of a message, which could stand for any of them.
+ * requests of a sender that has restarted. An observer therefore waits for the reply to specific
+ * messages. A node may also reply to its own copy of a message, which could stand for any of them.
  */
 final class ReplyObservers {
 
   /** Bounds the memory if a node never replies. A reply cache remembers this many requests. */
   private static final int CAPACITY = 1 << 16;
 
-  /** The reference is weak, because a request may be large and never get a reply. */
-  record Observer(WeakReference<Message<?>> message, Consumer<Body> action) {}
+  /**
+   * A message whose reply may still be sent.
+   *
+   * @param message weak, because a request may be large and never get a reply
+   * @param observer null if the message was only delivered
+   */
+  private record Registration(WeakReference<Message<?>> message, Consumer<Body> observer) {}
 
   /** By sender and {@code msg_id}, oldest first. */
-  private final SequencedMap<OpenRequest, List<Observer>> observers = new LinkedHashMap<>();
+  private final SequencedMap<OpenRequest, List<Registration>> waiting = new LinkedHashMap<>();
 
   private int count;
 
-  void add(Message<?> message, Consumer<Body> action) {
-    observers
+  void add(Message<?> message, Consumer<Body> observer) {
+    waiting
         .computeIfAbsent(new OpenRequest(message), _ -> new ArrayList<>(1))
-        .add(new Observer(new WeakReference<>(message), action));
+        .add(new Registration(new WeakReference<>(message), observer));
     if (++count > CAPACITY) {
-      count -= observers.pollFirstEntry().getValue().size();
+      count -= waiting.pollFirstEntry().getValue().size();
+    }
+  }
+
+  /** Remembers a message that shares an observed {@code msg_id}, so it is not taken for a copy. */
+  void noteDelivery(Message<?> message) {
+    if (count > 0 && waiting.containsKey(new OpenRequest(message))) {
+      add(message, null);
     }
   }
 
@@ -42,31 +54,35 @@ final class ReplyObservers {
    * Returns the observers of a reply.
    *
    * @param message the message that the reply is for, or null if only the request is known
-   * @param mayBeCopy false if the runtime has delivered that very message
    */
-  List<Observer> of(OpenRequest request, Message<?> message, boolean mayBeCopy) {
-    List<Observer> candidates = count == 0 ? null : observers.get(request);
+  List<Consumer<Body>> of(OpenRequest request, Message<?> message) {
+    List<Registration> candidates = count == 0 ? null : waiting.get(request);
     if (candidates == null) {
       return List.of();
     }
-    List<Observer> own = new ArrayList<>(1);
-    for (Observer observer : candidates) {
-      if (message == null || observer.message().get() == message) {
-        own.add(observer);
+    List<Consumer<Body>> observers = new ArrayList<>(1);
+    boolean isCopy = true;
+    for (Registration candidate : candidates) {
+      if (message == null || candidate.message().get() == message) {
+        isCopy = false;
+        if (candidate.observer() != null && !observers.contains(candidate.observer())) {
+          observers.add(candidate.observer());
+        }
       }
     }
-    return own.isEmpty() && mayBeCopy ? List.copyOf(candidates) : own;
+    return isCopy ? of(request, null) : observers;
   }
 
   /** Removes some observers of a request, and passes the reply to each of them. */
-  void report(OpenRequest request, List<Observer> some, Body reply) {
-    List<Observer> all = observers.get(request);
-    if (all.size() == some.size()) {
-      observers.remove(request);
-    } else {
-      all.removeAll(some);
+  void report(OpenRequest request, List<Consumer<Body>> observers, Body reply) {
+    List<Registration> registrations = waiting.remove(request);
+    count -= registrations.size();
+    registrations.removeIf(registration -> observers.contains(registration.observer()));
+    if (!registrations.isEmpty()
+        && registrations.stream().anyMatch(registration -> registration.observer() != null)) {
+      waiting.put(request, registrations);
+      count += registrations.size();
     }
-    count -= some.size();
-    some.forEach(observer -> observer.action().accept(reply));
+    observers.forEach(observer -> observer.accept(reply));
   }
 }

@@ -313,13 +313,43 @@ final class ReplyCacheTest {
     Message<?> waiting = start(call);
     handler = _ -> fail(new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy"));
     assertError(node.retry(call), ErrorCode.TEMPORARILY_UNAVAILABLE);
-    handler = retry -> context.reply(retry, new Ok(List.of()));
-    node.retry(call);
+    handler = retry -> context.after(LATER, () -> context.reply(retry, new Ok(List.of())));
+    node.resubmit(call);
+    node.advance(LATER);
+    assertThat(node.replyTo(call)).isEqualTo(new Ok(List.of()));
     assertThat(executes(call)).isFalse();
     assertThat(node.repliesTo(call)).isEmpty();
 
     context.reply(waiting, OK);
     assertThat(replyTo(call)).isEqualTo(OK);
+  }
+
+  @Test
+  void the_handler_of_a_retry_may_complete_the_request_after_once() {
+    var refusal = new RequestFailed(ErrorCode.ABORT, "aborted");
+    start(FIRST);
+    start(SECOND);
+    Consumer<Message<?>> once = handler;
+    handler = once.andThen(retry -> context.reply(retry, OK));
+    node.resubmit(FIRST);
+    handler = once.andThen(_ -> fail(refusal));
+    node.resubmit(SECOND);
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+    assertThat(replyTo(SECOND)).isEqualTo(refusal.toReply());
+  }
+
+  @Test
+  void copies_of_concurrent_requests_with_one_msg_id_keep_their_own_replies() {
+    Message<Add> newer = withOtherContent(FIRST);
+    for (Message<Add> copy : List.of(FIRST, newer)) {
+      handler = _ -> cache.once(copy, () -> {});
+      node.resubmit(copy);
+    }
+    cache.reply(FIRST, new Ok(List.of()));
+    cache.reply(newer, OK);
+
+    assertThat(replyTo(newer)).isEqualTo(OK);
   }
 
   @Test
@@ -330,6 +360,22 @@ final class ReplyCacheTest {
 
     assertThat(replyTo(FIRST)).isEqualTo(OK);
     assertThat(replyTo(SECOND)).isEqualTo(OK);
+  }
+
+  @Test
+  void an_observer_of_several_attempts_gets_only_the_first_reply() {
+    List<Body> observed = new ArrayList<>();
+    Consumer<Body> observer = observed::add;
+    List<Message<?>> attempts = new ArrayList<>();
+    handler = attempt -> context.observeReply(attempt, observer);
+    handler = handler.andThen(attempts::add);
+    node.resubmit(FIRST);
+    node.resubmit(FIRST);
+    context.reply(attempts.getLast(), TIMEOUT);
+    context.reply(attempts.getFirst(), OK);
+
+    assertThat(node.repliesTo(FIRST)).containsExactly(TIMEOUT, OK);
+    assertThat(observed).containsExactly(TIMEOUT);
   }
 
   @Test
