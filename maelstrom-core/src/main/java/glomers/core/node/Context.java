@@ -50,8 +50,9 @@ public interface Context {
    * whichever code sends that reply. This includes the error reply that an exception causes. A
    * {@link ReplyCache} uses this method to learn what the node has sent.
    *
-   * <p>A retry is a separate message, whose reply the observer gets only if it observes that
-   * message too. An observer of several attempts gets only the first reply.
+   * <p>A retry is a separate message: to include its reply, pass it with the same observer, which
+   * still gets only one reply. If the runtime cannot tell which message a reply is for, as when a
+   * timer throws, every observer of that {@code msg_id} gets the reply.
    */
   void observeReply(Message<?> request, Consumer<Body> observer);
 

@@ -340,6 +340,18 @@ final class ReplyCacheTest {
   }
 
   @Test
+  void a_pending_request_outlasts_any_number_of_retries() {
+    Message<?> waiting = start(FIRST);
+    start(SECOND);
+    for (int retry = 0; retry <= REQUESTS_IN_TOTAL; retry++) {
+      node.resubmit(SECOND);
+    }
+    context.reply(waiting, OK);
+
+    assertThat(replyTo(FIRST)).isEqualTo(OK);
+  }
+
+  @Test
   void copies_of_concurrent_requests_with_one_msg_id_keep_their_own_replies() {
     Message<Add> newer = withOtherContent(FIRST);
     for (Message<Add> copy : List.of(FIRST, newer)) {
