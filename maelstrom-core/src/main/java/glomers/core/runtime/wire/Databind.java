@@ -2,7 +2,9 @@ package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import glomers.core.json.HiddenFields;
 import glomers.core.json.Values;
+import glomers.core.json.WritingRules;
 import glomers.core.message.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -116,7 +118,8 @@ public final class Databind {
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
     ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameType(body);
     var json = new ByteArrayOutputStream();
-    var hidden = new HiddenFields(writer.createGenerator(json), body);
+    var hidden = new HiddenFields(writer.createGenerator(json));
+    hidden.sample(body);
     try (hidden) {
       writer.writeValue(hidden, new Keys(body));
     }

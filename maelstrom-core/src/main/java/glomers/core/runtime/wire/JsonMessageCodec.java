@@ -242,8 +242,8 @@ final class JsonMessageCodec implements MessageCodec {
   }
 
   @Override
-  public PeerBodies newPeerBodies(Consumer<RuntimeException> warnings) {
-    return new PeerBodies(this, warnings);
+  public PeerBodies newPeerBodies(Consumer<String> log) {
+    return new PeerBodies(this, log);
   }
 
   @Override

@@ -1,8 +1,7 @@
 package glomers.core.runtime.wire;
 
+import glomers.core.json.LossLog;
 import glomers.core.message.Body;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -15,12 +14,11 @@ import tools.jackson.core.JsonParser;
  */
 public final class PeerBodies {
   private final JsonMessageCodec codec;
-  private final Consumer<RuntimeException> warnings;
-  private final Set<String> reportedLosses = new HashSet<>();
+  private final LossLog losses;
 
-  PeerBodies(JsonMessageCodec codec, Consumer<RuntimeException> warnings) {
+  PeerBodies(JsonMessageCodec codec, Consumer<String> log) {
     this.codec = codec;
-    this.warnings = warnings;
+    this.losses = new LossLog("a message", log);
   }
 
   /**
@@ -73,12 +71,7 @@ public final class PeerBodies {
   private EncodedBody encode(Body body, boolean mayBeReadAsOtherType) {
     try {
       EncodedBody encoded = codec.bodies.encodeForNode(body, mayBeReadAsOtherType);
-      // A loss is only a warning, because the receiver may not need the field.
-      for (String loss : encoded.losses()) {
-        if (reportedLosses.add(loss)) {
-          warnings.accept(new IllegalArgumentException(loss));
-        }
-      }
+      losses.report(encoded.losses());
       return encoded;
     } catch (JacksonException e) {
       throw unreadable(body, e.getOriginalMessage());

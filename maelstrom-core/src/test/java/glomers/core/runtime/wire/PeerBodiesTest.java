@@ -34,7 +34,7 @@ final class PeerBodiesTest {
 
   private <B extends Body> B roundTrip(B body, Class<B> type) {
     var codec = MessageCodec.of(type);
-    Body prepared = codec.newPeerBodies(loss -> warnings.add(loss.getMessage())).ofMessage(body);
+    Body prepared = codec.newPeerBodies(warnings::add).ofMessage(body);
     var line = new ByteArrayOutputStream();
     codec.encode(new Message<>("n0", "n1", prepared), line);
     var delivered = (Inbound.Delivered) codec.decodeLines(line.toByteArray()).getFirst();

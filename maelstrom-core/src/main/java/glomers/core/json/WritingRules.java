@@ -1,4 +1,4 @@
-package glomers.core.runtime.wire;
+package glomers.core.json;
 
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
@@ -13,10 +13,10 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
-/** The two ways in which {@link Databind} writes an object differently from a plain mapper. */
-final class WritingRules extends ValueSerializerModifier {
+/** The two ways in which core's mappers write an object differently from a plain mapper. */
+public final class WritingRules extends ValueSerializerModifier {
   /** The attribute that holds the body, if it will be read as its own type. */
-  static final String READ_AS_ITSELF = "read as itself";
+  public static final String READ_AS_ITSELF = "read as itself";
 
   private static final long serialVersionUID = 1L;
 

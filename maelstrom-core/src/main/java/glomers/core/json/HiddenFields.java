@@ -1,4 +1,4 @@
-package glomers.core.runtime.wire;
+package glomers.core.json;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -27,15 +27,15 @@ import tools.jackson.databind.json.JsonMapper;
  * field. It keeps a few objects of each ordinary class that it writes, and compares each with a
  * copy that has made the round trip. Records need no such check. Not thread-safe.
  */
-final class HiddenFields extends JsonGeneratorDelegate {
+public final class HiddenFields extends JsonGeneratorDelegate {
   private static final int MAX_SAMPLES = 8;
   private static final int MAX_DEPTH = 2;
 
   private final Map<Class<?>, List<Object>> samples = new LinkedHashMap<>();
 
-  HiddenFields(JsonGenerator out, Object body) {
+  /** Creates a generator that passes everything on to {@code out}. */
+  public HiddenFields(JsonGenerator out) {
     super(out);
-    sample(body);
   }
 
   @Override
@@ -44,7 +44,8 @@ final class HiddenFields extends JsonGeneratorDelegate {
     return super.writeStartObject(value);
   }
 
-  private void sample(Object value) {
+  /** Includes an object in the check, such as one whose fields are written unwrapped. */
+  public void sample(Object value) {
     if (value != null
         && !(value instanceof Record || value instanceof Map || value instanceof JsonNode)) {
       List<Object> kept = samples.computeIfAbsent(value.getClass(), _ -> new ArrayList<>());
@@ -61,7 +62,7 @@ final class HiddenFields extends JsonGeneratorDelegate {
    * @param mayBeReadAsOtherType whether the receiver may read the JSON as other classes, so that
    *     only data that is not written counts as lost
    */
-  List<String> losses(JsonMapper mapper, boolean mayBeReadAsOtherType) {
+  public List<String> losses(JsonMapper mapper, boolean mayBeReadAsOtherType) {
     return samples.values().stream()
         .flatMap(List::stream)
         .flatMap(sent -> lossOf(sent, mapper, mayBeReadAsOtherType).stream())
@@ -155,7 +156,7 @@ final class HiddenFields extends JsonGeneratorDelegate {
   }
 
   /** Returns a class's instance fields, except for those that the program has excluded. */
-  static List<Field> dataFields(Class<?> type) {
+  public static List<Field> dataFields(Class<?> type) {
     List<Field> fields = new ArrayList<>();
     for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
       var ignored = owner.getAnnotation(JsonIgnoreProperties.class);
