@@ -80,8 +80,9 @@ class MyNode implements Node<Request, Protocol> {
   Operation execute(Operation operation) {
     if (operation.f() == Function.WRITE) {
       // TODO (6a): store operation.value() under operation.key(), and return the operation.
-      // Both are JsonNodes, which work as keys of a HashMap. Use the keys that you receive: a
-      // LongNode.valueOf(7) of your own arrives at a peer as an IntNode, which is not equal to it.
+      // Both are JsonNodes, which work as keys of a HashMap. Such a map cannot be sent or stored,
+      // so use a list of records for that. Use the keys that you receive: a LongNode.valueOf(7) of
+      // your own arrives at a peer as an IntNode, which is not equal to it.
       throw todo("write a register");
     }
     // TODO (6a): return new Operation(operation.f(), operation.key(), value). A register that has

@@ -23,11 +23,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A generator that finds the data that a message silently loses, because Jackson cannot access a
- * field. It keeps a few objects of each ordinary class that it writes, and compares each with a
- * copy that has made the round trip. Records need no such check. Not thread-safe.
+ * A generator that finds the data that a message or a stored value silently loses, because Jackson
+ * cannot access a field. It keeps a few objects of each ordinary class that it writes, and compares
+ * each with a copy that has made the round trip. Records need no such check. Not thread-safe.
  */
 public final class HiddenFields extends JsonGeneratorDelegate {
+  /** A larger stored value is not checked, because the heap may have no room for its copy. */
+  public static final int MAX_STORED_BYTES = 2 << 20;
+
   private static final int MAX_SAMPLES = 8;
   private static final int MAX_DEPTH = 2;
 
@@ -177,12 +180,12 @@ public final class HiddenFields extends JsonGeneratorDelegate {
     if (type.getClassLoader() == null) {
       return type.getSimpleName()
           + " would arrive empty, because Jackson cannot access its fields."
-          + " Send its contents as a list, an array or a record";
+          + " Put its contents into a list, an array or a record";
     }
     return type.getSimpleName()
         + " would arrive without "
         + String.join(", ", lost.stream().map(field -> "'" + field.getName() + "'").toList())
         + ", which Jackson cannot access. Make the class a record, or mark each field as"
-        + " @JsonProperty or transient";
+        + " @JsonProperty. Use transient only for a field that is derived from the others";
   }
 }

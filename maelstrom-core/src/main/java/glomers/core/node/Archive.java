@@ -29,7 +29,12 @@ public interface Archive<B extends PeerMessage> {
     }
   }
 
-  /** Appends a block and returns its address. */
+  /**
+   * Appends a block and returns its address.
+   *
+   * @throws IllegalArgumentException if the block could not be read back, as in {@link
+   *     Journal#append}
+   */
   Address append(B block);
 
   /**

@@ -22,7 +22,14 @@ public interface Journal<R extends PeerMessage> {
   /** The node option that names the journal's folder. */
   String OPTION = "--data";
 
-  /** Appends a record. */
+  /**
+   * Appends a record. If Jackson can access only some fields of a class in the record, the node
+   * logs the loss once.
+   *
+   * @throws IllegalArgumentException if the record could not be read back, such as one that holds a
+   *     map with records as keys. The journal is then unchanged. The records of a snapshot are
+   *     checked in the same way. A record above 2 MiB is not read back
+   */
   void append(R record);
 
   /**

@@ -1,5 +1,6 @@
 package glomers.core.node;
 
+import glomers.core.json.LossLog;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.KeyValueVerbs.CompareAndSet;
@@ -30,6 +31,9 @@ import tools.jackson.databind.node.StringNode;
  * afterwards. Finding your value proves that the update was applied. Finding another value proves
  * nothing, because the update may have been overwritten, or may still be on its way.
  *
+ * <p>An update throws {@link IllegalArgumentException} if Jackson can access none of the fields of
+ * a class in the value. If it can access only some, the client logs the loss once.
+ *
  * <p>This class is not thread-safe; use it only from the node's thread.
  *
  * @param <V> the value type, which Jackson must be able to read and write
@@ -53,6 +57,7 @@ public final class KeyValueStore<V> {
   private final Class<V> valueType;
   private final Duration timeout;
   private final RetryPolicy readPolicy;
+  private final LossLog losses;
 
   /**
    * Creates a client with a timeout of one second. Reads are retried with exponential backoff,
@@ -73,6 +78,7 @@ public final class KeyValueStore<V> {
     this.readPolicy =
         new RetryPolicy(
             timeout.dividedBy(10).plusNanos(1), timeout.dividedBy(2).plusNanos(1), timeout);
+    this.losses = new LossLog("a value of " + service, context::log);
   }
 
   /** The outcome of an operation. */
@@ -180,7 +186,15 @@ public final class KeyValueStore<V> {
 
   private JsonNode toJson(V value) {
     // Converting a tree could normalize its numbers, and it would no longer equal the stored value.
-    return value instanceof JsonNode json ? json : StoredValues.toJson(value);
+    if (value instanceof JsonNode json) {
+      return json;
+    }
+    try {
+      return StoredValues.toJson(value, losses);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "cannot store this value in " + service + ": " + e.getOriginalMessage(), e);
+    }
   }
 
   private static <T extends Reply, U> Outcome<U> outcome(

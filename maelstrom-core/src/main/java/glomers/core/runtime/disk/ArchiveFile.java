@@ -1,5 +1,6 @@
 package glomers.core.runtime.disk;
 
+import glomers.core.json.LossLog;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Archive;
 import glomers.core.runtime.wire.BodyFormat;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import tools.jackson.core.JacksonException;
@@ -18,17 +20,19 @@ public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
   private final BlockFile file;
   private final Class<B> type;
   private final BodyFormat bodies;
+  private final LossLog losses;
 
-  public ArchiveFile(BlockFile file, Class<B> type, BodyFormat bodies) {
+  public ArchiveFile(BlockFile file, Class<B> type, BodyFormat bodies, Consumer<String> log) {
     this.file = file;
     this.type = type;
     this.bodies = bodies;
+    this.losses = new LossLog("the archive", log);
   }
 
   @Override
   public Address append(B block) {
     var json = new ByteArrayOutputStream();
-    bodies.encode(block, json);
+    losses.report(bodies.encodeForDisk(block, json));
     byte[] line = ChecksummedLine.of(json, new CRC32());
     return new Address(file.append(line), line.length);
   }

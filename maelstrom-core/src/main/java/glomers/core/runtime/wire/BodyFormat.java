@@ -4,6 +4,7 @@ import glomers.core.json.BodyCodec;
 import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Request;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -132,6 +133,31 @@ public final class BodyFormat {
       json.writeStartObject();
       codec.get().writeKeys(body, json);
       json.writeEndObject();
+    }
+  }
+
+  /**
+   * Writes a body like {@link #encode}, and checks that it can be read back. A body needs no check
+   * if it has a generated codec, and gets none above {@link
+   * glomers.core.json.HiddenFields#MAX_STORED_BYTES}.
+   *
+   * @return a description of each class that loses data
+   * @throws IllegalArgumentException if the body cannot be written, or cannot be read back
+   */
+  public List<String> encodeForDisk(Body body, ByteArrayOutputStream out) {
+    if (BodyCodecs.ofClassOf(body).isPresent()) {
+      encode(body, out);
+      return List.of();
+    }
+    try {
+      return databind(body.getClass()).encodeForDisk(body, out);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "cannot store this "
+              + body.getClass().getSimpleName()
+              + ", because the node could not read it back: "
+              + e.getOriginalMessage(),
+          e);
     }
   }
 

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -88,6 +89,8 @@ public final class Databind {
                 .addDeserializer(JsonNode.class, new AnyValueDeserializer()))
         // The runtime has chosen the record already, whichever key its family uses for the type.
         .disable(MapperFeature.REQUIRE_TYPE_ID_FOR_SUBTYPES)
+        // Jackson writes a final field that is public or has a getter, so it must read it too.
+        .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
         // Preserve clients' numbers exactly, even beyond the precision of a double.
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
@@ -124,6 +127,22 @@ public final class Databind {
       writer.writeValue(hidden, new Keys(body));
     }
     return new EncodedBody(body, json.toByteArray(), hidden.losses(binder, mayBeReadAsOtherType));
+  }
+
+  /** See {@link BodyFormat#encodeForDisk}. */
+  List<String> encodeForDisk(Body body, ByteArrayOutputStream out) {
+    int start = out.size();
+    ObjectWriter writer = forSameType(body);
+    var hidden = new HiddenFields(writer.createGenerator(out));
+    try (hidden) {
+      writer.writeValue(hidden, body);
+    }
+    int length = out.size() - start;
+    if (length > HiddenFields.MAX_STORED_BYTES) {
+      return List.of();
+    }
+    binder.readValue(out.toByteArray(), start, length, body.getClass());
+    return hidden.losses(binder, /* mayBeReadAsOtherType= */ false);
   }
 
   /** Wraps a body to omit its {@code type}, even if its family has its own {@code JsonTypeInfo}. */

@@ -141,6 +141,6 @@ final class ArchiveFileTest {
   }
 
   private static Archive<Text> archiveIn(BlockFile blocks) {
-    return new ArchiveFile<>(blocks, Text.class, new BodyFormat());
+    return new ArchiveFile<>(blocks, Text.class, new BodyFormat(), _ -> {});
   }
 }

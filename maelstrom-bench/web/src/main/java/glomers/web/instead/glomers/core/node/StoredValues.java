@@ -1,5 +1,6 @@
 package glomers.web.instead.glomers.core.node;
 
+import glomers.core.json.LossLog;
 import glomers.web.TreeMapper;
 import tools.jackson.databind.JsonNode;
 
@@ -8,7 +9,7 @@ public final class StoredValues {
 
   private StoredValues() {}
 
-  static JsonNode toJson(Object value) {
+  static JsonNode toJson(Object value, LossLog losses) {
     return TreeMapper.tree(value);
   }
 

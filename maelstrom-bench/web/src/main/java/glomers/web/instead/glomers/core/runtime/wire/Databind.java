@@ -4,8 +4,10 @@ import glomers.core.message.Body;
 import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.Validation;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
@@ -22,6 +24,10 @@ public final class Databind {
   }
 
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
+    throw noCodec(body);
+  }
+
+  List<String> encodeForDisk(Body body, ByteArrayOutputStream out) {
     throw noCodec(body);
   }
 

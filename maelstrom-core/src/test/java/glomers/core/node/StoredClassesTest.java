@@ -1,0 +1,247 @@
+package glomers.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.json.HiddenFields;
+import glomers.core.message.EchoVerbs;
+import glomers.core.message.KeyValueVerbs.ReadOk;
+import glomers.core.message.KeyValueVerbs.Write;
+import glomers.core.message.PeerMessage;
+import glomers.core.node.KeyValueStore.Outcome.Known;
+import glomers.core.testing.NodeDriver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that the journal, the archive and a store lose no field of a value without saying so. */
+final class StoredClassesTest {
+
+  static final class FinalList {
+    private final List<Long> deltas = new ArrayList<>();
+
+    public List<Long> getDeltas() {
+      return deltas;
+    }
+  }
+
+  record Slot(String node, int incarnation) {}
+
+  static final class PlainSum {
+    long total = 5;
+  }
+
+  static final class PartlyHidden {
+    public String name = "";
+    long total;
+  }
+
+  static final class CachedSum {
+    public List<Long> deltas = List.of();
+    private Long sum;
+
+    long sum() {
+      sum = sum == null ? deltas.stream().mapToLong(delta -> delta).sum() : sum;
+      return sum;
+    }
+  }
+
+  @JsonTypeName("list")
+  record OfFinalList(FinalList value) implements PeerMessage {}
+
+  @JsonTypeName("keys")
+  record OfRecordKeys(Map<Slot, Long> value) implements PeerMessage {}
+
+  @JsonTypeName("plain")
+  record OfPlainSums(List<PlainSum> value) implements PeerMessage {}
+
+  @JsonTypeName("partly")
+  record OfPartlyHidden(PartlyHidden value) implements PeerMessage {}
+
+  @JsonTypeName("cached")
+  record OfCachedSum(CachedSum value) implements PeerMessage {}
+
+  enum Place {
+    JOURNAL,
+    ARCHIVE,
+    STORE
+  }
+
+  private static final OfRecordKeys RECORD_KEYS = new OfRecordKeys(Map.of(new Slot("n0", 1), 5L));
+
+  private final NodeDriver node =
+      new NodeDriver(
+          NodeProgram.of(
+              EchoVerbs.Request.class,
+              PeerMessage.class,
+              (_, options) -> {
+                assertThat(options.hasDisk()).isTrue(); // an option that is never read is refused
+                return _ -> {};
+              }),
+          "n0",
+          /* nodes= */ 1,
+          Journal.OPTION,
+          "data");
+
+  @ParameterizedTest
+  @EnumSource
+  void a_final_field_with_a_getter_is_read_back(Place place) {
+    var list = new FinalList();
+    list.getDeltas().add(5L);
+
+    OfFinalList read = roundTrip(place, OfFinalList.class, List.of(new OfFinalList(list)));
+
+    assertThat(read.value().getDeltas()).containsExactly(5L);
+    assertThat(node.logLines()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"JOURNAL", "ARCHIVE"})
+  void a_map_with_records_as_keys_is_refused(Place place) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> roundTrip(place, OfRecordKeys.class, List.of(RECORD_KEYS)))
+        .withMessageContainingAll("cannot store this OfRecordKeys", "Slot");
+    assertThat(node.disk().journalBytes()).isZero();
+    assertThat(node.disk().archive().blockBefore(Long.MAX_VALUE)).isEmpty();
+  }
+
+  @Test
+  void a_store_refuses_a_map_with_records_as_keys_when_it_reads_the_map() {
+    assertThatRuntimeException()
+        .isThrownBy(() -> roundTrip(Place.STORE, OfRecordKeys.class, List.of(RECORD_KEYS)))
+        .withMessageContainingAll("cannot read the key 'key'", "Slot");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_class_with_only_hidden_fields_is_refused(Place place) {
+    var sums = new OfPlainSums(List.of(new PlainSum()));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> roundTrip(place, OfPlainSums.class, List.of(sums)))
+        .withMessageContainingAll("cannot store this", "PlainSum would arrive without 'total'");
+    assertThat(node.takeSent()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_loss_of_some_fields_is_logged_once_with_the_line_that_stores_them(Place place) {
+    var harmless = new OfPartlyHidden(new PartlyHidden());
+    OfPartlyHidden lossy = partlyHidden("sum");
+
+    OfPartlyHidden read = roundTrip(place, OfPartlyHidden.class, List.of(harmless, lossy, lossy));
+
+    assertThat(read.value().name).isEqualTo("sum");
+    assertThat(node.logLines())
+        .singleElement()
+        .asString()
+        .startsWith("lost data in ")
+        .contains(
+            "PartlyHidden would arrive without 'total'",
+            "transient only for a field that is derived",
+            "StoredClassesTest.java:");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_class_with_a_lazily_cached_field_can_be_stored(Place place) {
+    var cached = new CachedSum();
+    cached.deltas = List.of(2L, 3L);
+    assertThat(cached.sum()).isEqualTo(5);
+
+    OfCachedSum read = roundTrip(place, OfCachedSum.class, List.of(new OfCachedSum(cached)));
+
+    assertThat(read.value().sum()).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_large_value_is_stored_without_making_a_copy_to_check_it(Place place) {
+    String name = "x".repeat(HiddenFields.MAX_STORED_BYTES);
+
+    OfPartlyHidden read = roundTrip(place, OfPartlyHidden.class, List.of(partlyHidden(name)));
+
+    assertThat(read.value().name).isEqualTo(name);
+    assertThat(node.logLines()).isEmpty();
+  }
+
+  @Test
+  void a_store_reports_no_loss_for_a_value_that_is_a_collection() {
+    var store = new KeyValueStore<>(node.context(), KeyValueStore.LINEARIZABLE, Object.class);
+
+    store.write("key", new ArrayList<>(List.of(1L, 2L)), _ -> {});
+
+    assertThat(node.takeSent()).hasSize(1);
+    assertThat(node.logLines()).isEmpty();
+  }
+
+  sealed interface Entry extends PeerMessage {}
+
+  @JsonTypeName("count")
+  record Count(long count) implements Entry {}
+
+  @JsonTypeName("slots")
+  record Slots(Map<Slot, Long> sums) implements Entry {}
+
+  @Test
+  void a_refused_record_or_snapshot_leaves_the_journal_usable() {
+    Journal<Entry> journal = node.context().journal(Entry.class, _ -> {});
+    var unreadable = new Slots(RECORD_KEYS.value());
+    journal.append(new Count(1));
+    assertThatIllegalArgumentException().isThrownBy(() -> journal.append(unreadable));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> journal.replace(List.of(new Count(9), unreadable)));
+    journal.append(new Count(2));
+
+    assertThat(replay(Entry.class)).containsExactly(new Count(1), new Count(2));
+  }
+
+  private static OfPartlyHidden partlyHidden(String name) {
+    var value = new PartlyHidden();
+    value.name = name;
+    value.total = 5;
+    return new OfPartlyHidden(value);
+  }
+
+  /** Stores the values in order, and reads the last value back. */
+  private <V extends PeerMessage> V roundTrip(Place place, Class<V> type, List<V> values) {
+    return switch (place) {
+      case JOURNAL -> {
+        values.forEach(node.context().journal(type, _ -> {})::append);
+        yield replay(type).getLast();
+      }
+      case ARCHIVE -> {
+        node.context().journal(type, _ -> {});
+        Archive<V> archive = node.context().archive(type);
+        yield archive.read(values.stream().map(archive::append).toList().getLast());
+      }
+      case STORE -> {
+        var store = new KeyValueStore<>(node.context(), KeyValueStore.LINEARIZABLE, type);
+        values.forEach(value -> store.write("key", value, _ -> {}));
+        yield readLastWrite(store);
+      }
+    };
+  }
+
+  private <R extends PeerMessage> List<R> replay(Class<R> type) {
+    node.disk().sync();
+    node.restart();
+    List<R> records = new ArrayList<>();
+    node.context().journal(type, records::add);
+    return records;
+  }
+
+  private <V> V readLastWrite(KeyValueStore<V> store) {
+    Write last = node.takeSentTo(KeyValueStore.LINEARIZABLE, Write.class).getLast();
+    List<V> read = new ArrayList<>();
+    store.read("key", outcome -> read.add(((Known<Optional<V>>) outcome).value().orElseThrow()));
+    node.receiveReply(KeyValueStore.LINEARIZABLE, new ReadOk(last.value()));
+    return read.getFirst();
+  }
+}
