@@ -8,16 +8,15 @@ ASSIGNMENTS := $(strip $(foreach name,$(sort $(.VARIABLES)),$(call assignment-of
 
 # make accepts any existing file as a goal, so the targets are read from the rules, which include a reader's own. The goals are
 # checked only if one of them tests our solutions, whose verdict a reader could take for that of the file.
-rule-targets = $(shell sed -n 's/^\([[:alnum:]][^=:]*\):\([^=].*\)\{0,1\}$$/\1/p' $(MAKEFILE_LIST) 2> /dev/null)
 TESTING_TARGETS := $(SCENARIOS) $(CHALLENGES) $(MODULES) all simulate swarm
-known-targets = $(if $(filter $(TESTING_TARGETS),$(MAKECMDGOALS)),$(TESTING_TARGETS) $(rule-targets),$(MAKECMDGOALS))
+known-targets = $(if $(filter $(TESTING_TARGETS),$(MAKECMDGOALS)),$(TESTING_TARGETS) $(call targets-in,$(MAKEFILE_LIST)),$(MAKECMDGOALS))
 
 # Rejects a wrong command line before anything is built. A scenario checks STEP and MAELSTROM itself, and the bench checks FILE
 # and ARGS.
 reject-step = @echo "Each module has its own steps. Name a scenario: make 3c STEP=flood" >&2; exit 2
 valid-variables:
 	@sh .mvn/scripts/check-command.sh $(call quoted,$(known-targets)) $(foreach goal,$(MAKECMDGOALS),$(call quoted,$(goal))) $(ASSIGNMENTS)
-	@sh .mvn/scripts/check-variables.sh $(ASSIGNMENTS)
+	@sh .mvn/scripts/check-variables.sh $(ASSIGNMENTS) $(call quoted,DISK=$(strip $(DISK)))
 	$(if $(and $(selects-our-step),$(filter all simulate,$(MAKECMDGOALS))),$(reject-step))
 
 need-jdk: valid-variables

@@ -34,6 +34,18 @@ SCENARIOS := $(shell awk -F'|' '/^[0-9]/ { split($$7, words, " "); print words[1
 CHALLENGES := $(shell awk '/^[0-9][a-z]? / { print $$1 }' $(COURSE))
 MODULES := $(sort $(shell awk -F'|' '/^[0-9]/ { split($$7, words, " "); print words[2] }' $(COURSE)))
 
+# Lists the targets of the rules in the given makefiles.
+targets-in = $(shell sed -n 's/^\([[:alnum:]][^=:]*\):\([^=].*\)\{0,1\}$$/\1/p' $(1) 2> /dev/null)
+
+# Other programs use these variables' names too, so only the targets that run nodes take them from the environment. The Makefile
+# has the scenarios, including a reader's own.
+NODE_TARGETS := $(call targets-in,$(filter-out .mvn/%,$(MAKEFILE_LIST))) all simulate swarm play perf
+ifeq ($(filter $(NODE_TARGETS),$(MAKECMDGOALS)),)
+FILE :=
+STEP :=
+DISK :=
+endif
+
 # These functions look up a scenario by its target, such as mnb. The list's header describes the columns.
 column = $(strip $(shell awk -F'|' '/^[0-9]/ && $$7 ~ /^ $(1) / { print $$$(2) }' $(COURSE)))
 name-of = $(call column,$(1),1)

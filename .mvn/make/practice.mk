@@ -6,7 +6,6 @@ practice:
 
 # The bench compiles and simulates the node, so an edit needs no Maven build, and a check takes seconds. If MAELSTROM is set
 # too, the bench only builds the node, and each scenario runs on that Maelstrom.
-FILE :=
 ifneq ($(FILE),)
 override FILE := $(call with-home,$(FILE))
 

@@ -35,7 +35,6 @@ with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [
 # DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
 # system's temporary directory.
-DISK :=
 MODULES_WITHOUT_DISK := echo unique-ids
 has-disk = $(and $(DISK),$(filter-out $(MODULES_WITHOUT_DISK),$(call module-of,$(1))))
 kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
@@ -51,7 +50,6 @@ node-args = $(wordlist $(words $(tool-args) -- first-node-arg),$(words $(ARGS)),
 has-other-program = $(filter --bin --bin=%,$(tool-args))
 
 # STEP selects a solution, and may be followed by its options. A --step in ARGS overrides it.
-STEP :=
 selects-our-step = $(if $(has-other-program),,$(STEP))
 step-in-args = $(lastword $(patsubst --step=%,%,$(filter --step=%,$(subst --step ,--step=,$(subst ',,$(subst ",,$(node-args)))))))
 

@@ -680,6 +680,46 @@ final class ScenarioTargetsTest {
     assertThat(TestPrograms.output(make)).contains(MAELSTROM_RAN);
   }
 
+  private String makeWithEnvironment(String name, String value, String arguments)
+      throws IOException {
+    ProcessBuilder make = StubbedClone.command(clone, arguments);
+    make.environment().put(name, value);
+    return TestPrograms.output(make);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STEP, flood, 3c, -- --step flood",
+    "STEP, flood, broadcast, -- --step flood",
+    "STEP, flood, play, -- --step flood",
+    "STEP, flood, --file own.mk own, -- --step flood",
+    "STEP, flood, 3c STEP=retry, -- --step retry",
+    "FILE, Mine.java, 1, maelstrom-bench.jar 1 Mine.java",
+    "FILE, Mine.java, swarm, make swarm runs our solutions",
+    "DISK, 1, 4, --data glomers/goc-"
+  })
+  void a_target_that_runs_nodes_takes_its_variables_from_the_environment(
+      String name, String value, String arguments, String expected) throws IOException {
+    clone.write("own.mk", "include Makefile\nown: 3c\n");
+    assertThat(makeWithEnvironment(name, value, "--dry-run " + arguments)).contains(expected);
+  }
+
+  @Test
+  void a_wrong_value_of_disk_in_the_environment_is_rejected_before_the_build() throws IOException {
+    assertThat(makeWithEnvironment("DISK", "/dev/sda", "4"))
+        .contains("DISK must be 1 or unset, not '/dev/sda'", "Error 2")
+        .doesNotContain("Building", "BUILD");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"build", "test", "help"})
+  void a_target_that_runs_no_nodes_ignores_these_variables_of_the_environment(String target)
+      throws IOException {
+    ProcessBuilder make = StubbedClone.command(clone, target);
+    make.environment().putAll(Map.of("FILE", "notes.txt", "STEP", "2", "DISK", "/dev/sda"));
+    assertThat(TestPrograms.output(make)).isNotBlank().doesNotContain("***");
+  }
+
   @Test
   void a_readers_own_target_may_have_the_name_of_a_directory() throws IOException {
     clone.write("own/pom.xml", "");
