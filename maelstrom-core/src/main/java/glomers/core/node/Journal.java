@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * last few records, but no other node or client has seen their effects.
  *
  * <p>The node blocks only if more than 1 MiB of records and messages is waiting to be written to
- * the disk or to STDOUT. Without {@code --data}, the journal stores nothing and adds no overhead.
+ * the disk or to STDOUT. Without {@code --data}, the journal stores nothing and adds no overhead,
+ * so a test that kills nodes loses all their data unless it passes {@code -- --data FOLDER}.
  *
  * @param <R> the record type, which is encoded like a message
  */
@@ -43,6 +44,8 @@ public interface Journal<R extends PeerMessage> {
    * the size of the last snapshot. After a restart, any journal of 1 MiB or more is replaced. The
    * replacement is atomic, as in {@link #replace}. Calling this after every append bounds the
    * journal's size at a constant amortized cost per record.
+   *
+   * <p>A simulated disk has no minimum of 1 MiB, so that even a short run tests the snapshots.
    *
    * @param snapshot supplies records that rebuild the node's current state. They are written one at
    *     a time, so a large state can be produced lazily

@@ -19,8 +19,8 @@ public interface NodeFault {
     ServerNode node();
 
     /**
-     * Kills the node, and returns a description of the lost disk data, which is printed after the
-     * node's name.
+     * Kills the node, and returns a description of what its disk keeps and loses, which is printed
+     * after the node's name.
      */
     String kill();
 

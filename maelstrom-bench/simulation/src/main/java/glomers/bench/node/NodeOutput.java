@@ -83,7 +83,12 @@ public final class NodeOutput {
    * started.
    */
   String now() {
-    return Seconds.of(loop.nowNanos() - originNanos);
+    return timeOf(loop.nowNanos());
+  }
+
+  /** Formats a reading of the loop's clock as a time of the run. */
+  String timeOf(long loopNanos) {
+    return Seconds.of(loopNanos - originNanos);
   }
 
   /**

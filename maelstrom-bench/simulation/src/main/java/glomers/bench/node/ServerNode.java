@@ -14,6 +14,7 @@ import glomers.core.node.RequestFailed;
 import glomers.core.runtime.NodeFailure;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -110,18 +111,22 @@ public final class ServerNode implements Receiver {
   /**
    * Kills the node immediately, like a power failure. Does nothing if it is already down.
    *
-   * @return a description of the lost disk data, which is printed after the node's name; empty if
-   *     none is lost
+   * @return a description of the journal's last snapshot and of the lost disk data, which is
+   *     printed after the node's name; empty if there is neither
    */
   public String kill() {
-    String loss = "";
+    List<String> effects = new ArrayList<>();
     if (incarnation != null) {
       incarnation.guest.end();
       incarnation = null;
-      loss = disk.kill();
+      List<String> losses = disk.kill();
+      disk.snapshotNanos()
+          .ifPresent(nanos ->
+              effects.add(" had replaced its journal with a snapshot at " + output.timeOf(nanos)));
+      effects.addAll(losses);
     }
     isPaused = false;
-    return loss;
+    return String.join(" and", effects);
   }
 
   /**

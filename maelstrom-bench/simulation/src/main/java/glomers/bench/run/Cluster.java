@@ -183,8 +183,8 @@ final class Cluster {
 
       @Override
       public void exit(NemesisKind cause, String reason) {
-        String loss = kill();
-        String what = name + " ended: " + reason + (loss.isEmpty() ? "" : "; it" + loss);
+        String disk = kill();
+        String what = name + " ended: " + reason + (disk.isEmpty() ? "" : "; it" + disk);
         run.nemesis.note(
             new FaultEvent(run.elapsedNanos(), cause, true, List.of(name), what, what));
       }
@@ -196,7 +196,7 @@ final class Cluster {
     };
   }
 
-  /** Kills a node, and returns a description of the disk data that it loses. */
+  /** Kills a node, and returns a description of what its disk keeps and loses. */
   private String kill(String name) {
     memoryLosses.add(new MemoryLoss(name, run.elapsedNanos()));
     incarnationsByNode.merge(name, 1, Integer::sum);

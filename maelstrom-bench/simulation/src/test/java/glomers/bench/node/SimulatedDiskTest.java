@@ -36,10 +36,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -288,6 +291,70 @@ final class SimulatedDiskTest {
             ProgramSource.of(program),
             List.of("--data", "simulated"));
     assertThat(failures(test, Seeds.times(10))).isEmpty();
+  }
+
+  /** Returns a test of a set whose snapshots hold the elements that the function selects. */
+  private static RunSpec compactedSet(UnaryOperator<List<Added>> selection) {
+    var program =
+        NodeProgram.of(
+            SetVerbs.Request.class,
+            (Context context) -> {
+              List<Added> stored = new ArrayList<>();
+              Journal<Added> journal = context.journal(Added.class, stored::add);
+              return request -> {
+                if (request.body() instanceof SetVerbs.Add(JsonNode element)) {
+                  stored.add(new Added(element));
+                  journal.append(stored.getLast());
+                  journal.compactIfNeeded(() -> selection.apply(stored));
+                  context.reply(request, new SetVerbs.AddOk());
+                } else {
+                  var elements = new LinkedHashSet<>(stored.stream().map(Added::element).toList());
+                  context.reply(request, new SetVerbs.ReadOk(elements));
+                }
+              };
+            });
+    TestOptions options = test(Flaw.NONE, NemesisKind.KILL).options();
+    return new RunSpec(options, ProgramSource.of(program), List.of("--data", "simulated"));
+  }
+
+  @Tag("seeded")
+  @Test
+  void a_short_run_fails_a_node_whose_snapshot_is_empty_but_not_one_whose_snapshot_is_whole() {
+    long seeds = Seeds.atMost(5);
+    assertThat(failures(compactedSet(_ -> List.of()), seeds)).hasSize((int) seeds);
+    assertThat(failures(compactedSet(all -> all), seeds)).isEmpty();
+  }
+
+  @Tag("integration")
+  @Test
+  void the_trace_of_a_kill_says_when_the_journal_was_replaced_with_a_snapshot() {
+    RunSpec failed = compactedSet(_ -> List.of()).withSeed(1);
+
+    assertThat(Runs.shrink(failed).orElseThrow().text())
+        .anyMatch(line ->
+            line.matches(".*n0 killed; n0 had replaced its journal with a snapshot at \\d.*"));
+  }
+
+  @Test
+  void only_a_snapshot_that_survives_a_kill_counts_and_the_first_write_is_none() {
+    Set<String> outcomes = new HashSet<>();
+    for (int seed = 1; seed <= 20; seed++) {
+      var loop = new VirtualEventLoop();
+      var disk = new SimulatedDisk(loop, "n0");
+      disk.start(Decisions.drawnFrom(new Chance(seed)).about("n0"));
+      disk.replace("first\n".getBytes(StandardCharsets.UTF_8));
+      loop.runUntil(disk.safeAtNanos());
+      disk.replace("snapshot\n".getBytes(StandardCharsets.UTF_8));
+      boolean survives = disk.kill().isEmpty();
+      String content = survives ? "snapshot\n" : "first\n";
+      disk.recoverUpTo(content.length());
+
+      assertThat(disk.read()).asString(StandardCharsets.UTF_8).isEqualTo(content);
+      assertThat(disk.snapshotNanos())
+          .isEqualTo(survives ? OptionalLong.of(loop.nowNanos()) : OptionalLong.empty());
+      outcomes.add(content);
+    }
+    assertThat(outcomes).hasSize(2);
   }
 
   @Test
