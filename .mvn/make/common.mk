@@ -39,7 +39,7 @@ targets-in = $(shell sed -n 's/^\([[:alnum:]][^=:]*\):\([^=].*\)\{0,1\}$$/\1/p' 
 
 # Other programs use these variables' names too, so only the targets that run nodes take them from the environment. The Makefile
 # has the scenarios, including a reader's own.
-NODE_TARGETS := $(call targets-in,$(filter-out .mvn/%,$(MAKEFILE_LIST))) all simulate swarm play perf
+NODE_TARGETS := $(call targets-in,$(filter-out .mvn/%,$(MAKEFILE_LIST))) list all simulate swarm play perf
 ifeq ($(filter $(NODE_TARGETS),$(MAKECMDGOALS)),)
 FILE :=
 STEP :=

@@ -114,7 +114,7 @@ final class NodeLog {
     stackTrace("failed on " + work, e);
   }
 
-  private void stackTrace(String heading, RuntimeException e) {
+  void stackTrace(String heading, RuntimeException e) {
     StringBuilder text = new StringBuilder(heading + ": " + e);
     for (StackTraceElement frame : e.getStackTrace()) {
       text.append("\n    at ").append(frame);

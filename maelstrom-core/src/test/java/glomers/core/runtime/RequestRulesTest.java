@@ -743,7 +743,7 @@ final class RequestRulesTest {
   }
 
   private boolean hasLoggedStackTrace() {
-    return log.stream().anyMatch(line -> line.matches("(?s).*\\n\\s+at .*"));
+    return log.stream().anyMatch(line -> line.contains("\n    at "));
   }
 
   private static Message<?> message(String src, long msgId, Body body) {
