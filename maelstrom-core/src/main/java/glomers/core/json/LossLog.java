@@ -1,7 +1,5 @@
 package glomers.core.json;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,27 +10,27 @@ import java.util.function.Consumer;
  * program may not need the field. Not thread-safe.
  */
 public final class LossLog {
-  private final String subject;
   private final Consumer<String> log;
   private final Set<String> reported = new HashSet<>();
 
-  /**
-   * Creates a log that has reported nothing yet.
-   *
-   * @param subject names what loses data, such as {@code a message}
-   */
-  public LossLog(String subject, Consumer<String> log) {
-    this.subject = subject;
+  /** Creates a log that passes on the description of each new loss. */
+  public LossLog(Consumer<String> log) {
     this.log = log;
   }
 
-  /** Logs the new losses with a stack trace, which shows the line that has written the value. */
+  /**
+   * Creates the log of the values that a node stores in a place, such as {@code the journal}. Its
+   * lines have no stack trace, which the bench would take for an exception of a correct node.
+   */
+  public static LossLog ofValuesIn(String place, Consumer<String> log) {
+    return new LossLog(loss -> log.accept("warning: lost data in " + place + ": " + loss));
+  }
+
+  /** Logs the losses that have not been logged yet. */
   public void report(List<String> losses) {
     for (String loss : losses) {
       if (reported.add(loss)) {
-        var trace = new StringWriter();
-        new IllegalArgumentException(loss).printStackTrace(new PrintWriter(trace));
-        log.accept("lost data in " + subject + ": " + trace.toString().stripTrailing());
+        log.accept(loss);
       }
     }
   }

@@ -13,6 +13,8 @@ package glomers.core.message;
  *   <li>So may a number in a {@code JsonNode}: {@code LongNode.valueOf(7)} arrives as an {@code
  *       IntNode}, which is not equal to it.
  *   <li>A sorted set loses its comparator.
+ *   <li>A final field that is public or has a getter is replaced, unless the constructor has
+ *       already given it the content that was sent.
  *   <li>A null {@code JsonNode} becomes a null node.
  * </ul>
  *

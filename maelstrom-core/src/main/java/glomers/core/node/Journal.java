@@ -29,7 +29,8 @@ public interface Journal<R extends PeerMessage> {
    *
    * @throws IllegalArgumentException if the record could not be read back, such as one that holds a
    *     map with records as keys. The journal is then unchanged. The records of a snapshot are
-   *     checked in the same way. A record above 2 MiB is not read back
+   *     checked in the same way. A record above 2 MiB is not read back, and a journal without
+   *     {@code --data} checks nothing
    */
   void append(R record);
 

@@ -78,7 +78,7 @@ public final class KeyValueStore<V> {
     this.readPolicy =
         new RetryPolicy(
             timeout.dividedBy(10).plusNanos(1), timeout.dividedBy(2).plusNanos(1), timeout);
-    this.losses = new LossLog("a value of " + service, context::log);
+    this.losses = LossLog.ofValuesIn(service, context::log);
   }
 
   /** The outcome of an operation. */

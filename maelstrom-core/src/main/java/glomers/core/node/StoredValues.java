@@ -1,5 +1,6 @@
 package glomers.core.node;
 
+import glomers.core.json.FinalFields;
 import glomers.core.json.HiddenFields;
 import glomers.core.json.LossLog;
 import glomers.core.json.WritingRules;
@@ -12,7 +13,6 @@ import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JacksonSerializable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.TypeSerializer;
@@ -25,11 +25,9 @@ import tools.jackson.databind.module.SimpleModule;
 final class StoredValues {
 
   private static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      FinalFields.enableIn(JsonMapper.builder())
           .addAbstractTypeResolver(new OrderedSets())
           .addModule(new SimpleModule().setSerializerModifier(new WritingRules()))
-          // Jackson writes a final field that is public or has a getter, so it must read it too.
-          .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
           .build();
 
   private StoredValues() {}

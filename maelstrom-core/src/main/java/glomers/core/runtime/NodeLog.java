@@ -114,7 +114,12 @@ final class NodeLog {
     stackTrace("failed on " + work, e);
   }
 
-  void stackTrace(String heading, RuntimeException e) {
+  /** Logs that a message loses a field, with the line that sends the message. */
+  void lostData(String loss) {
+    stackTrace("lost data in a message", new IllegalArgumentException(loss));
+  }
+
+  private void stackTrace(String heading, RuntimeException e) {
     StringBuilder text = new StringBuilder(heading + ": " + e);
     for (StackTraceElement frame : e.getStackTrace()) {
       text.append("\n    at ").append(frame);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.json.HiddenFields;
 import glomers.core.message.EchoVerbs;
@@ -12,10 +14,18 @@ import glomers.core.message.KeyValueVerbs.Write;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.KeyValueStore.Outcome.Known;
 import glomers.core.testing.NodeDriver;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -101,6 +111,72 @@ final class StoredClassesTest {
     assertThat(node.logLines()).isEmpty();
   }
 
+  /** Has derived fields that JSON cannot restore, and two fields that the constructor ignores. */
+  static final class Derived {
+    private final Map<String, Long> nodes;
+    public final NavigableSet<Long> descending = new TreeSet<>(Comparator.reverseOrder());
+    public final Map<Slot, Long> index = new HashMap<>();
+    public final Map<String, Long> view;
+    public final List<String> log = new ArrayList<>(List.of("start"));
+    public final List<BigDecimal> amounts = new ArrayList<>();
+
+    @JsonCreator
+    Derived(@JsonProperty("sums") Map<String, Long> sums) {
+      nodes = sums;
+      descending.addAll(sums.values());
+      sums.forEach((name, sum) -> index.put(new Slot(name, 1), sum));
+      view = Collections.unmodifiableMap(nodes);
+    }
+
+    public Map<String, Long> getSums() {
+      return nodes;
+    }
+
+    public Set<String> getNodes() {
+      return nodes.keySet();
+    }
+  }
+
+  @JsonTypeName("derived")
+  record OfDerived(List<Derived> values) implements PeerMessage {}
+
+  @ParameterizedTest
+  @EnumSource
+  void a_final_field_that_the_constructor_rebuilds_keeps_its_value(Place place) {
+    var stored = new Derived(new HashMap<>(Map.of("n0", 1L, "n1", 5L)));
+    stored.log.add("next");
+    stored.amounts.add(new BigDecimal("0.12345678901234567890123"));
+    var both = new OfDerived(List.of(new Derived(Map.of()), stored));
+
+    Derived read = roundTrip(place, OfDerived.class, List.of(both)).values().getLast();
+
+    assertThat(read.descending).containsExactly(5L, 1L);
+    assertThat(read.index).isEqualTo(stored.index);
+    assertThat(read.log).containsExactly("start", "next");
+    assertThat(read.amounts).isEqualTo(stored.amounts);
+    read.getSums().put("n2", 7L);
+    assertThat(read.view).containsOnlyKeys("n0", "n1", "n2");
+    assertThat(node.logLines()).isEmpty();
+  }
+
+  static final class FinalRecordKeys {
+    public final Map<Slot, Long> sums = new HashMap<>(RECORD_KEYS.value());
+  }
+
+  @JsonTypeName("final_keys")
+  record OfFinalRecordKeys(FinalRecordKeys value) implements PeerMessage {}
+
+  @ParameterizedTest
+  @EnumSource(names = {"JOURNAL", "ARCHIVE"})
+  void a_final_map_with_records_as_keys_is_refused_unless_it_is_rebuilt(Place place) {
+    var keys = new OfFinalRecordKeys(new FinalRecordKeys());
+    keys.value().sums.put(new Slot("n1", 1), 2L);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> roundTrip(place, OfFinalRecordKeys.class, List.of(keys)))
+        .withMessageContainingAll("cannot store this OfFinalRecordKeys", "Slot");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"JOURNAL", "ARCHIVE"})
   void a_map_with_records_as_keys_is_refused(Place place) {
@@ -131,7 +207,7 @@ final class StoredClassesTest {
 
   @ParameterizedTest
   @EnumSource
-  void the_loss_of_some_fields_is_logged_once_with_the_line_that_stores_them(Place place) {
+  void the_loss_of_some_fields_is_logged_once_without_a_stack_trace(Place place) {
     var harmless = new OfPartlyHidden(new PartlyHidden());
     OfPartlyHidden lossy = partlyHidden("sum");
 
@@ -141,11 +217,11 @@ final class StoredClassesTest {
     assertThat(node.logLines())
         .singleElement()
         .asString()
-        .startsWith("lost data in ")
+        .startsWith("warning: lost data in ")
+        .hasLineCount(1)
         .contains(
             "PartlyHidden would arrive without 'total'",
-            "transient only for a field that is derived",
-            "StoredClassesTest.java:");
+            "transient only for a field that is derived");
   }
 
   @ParameterizedTest
@@ -169,6 +245,29 @@ final class StoredClassesTest {
 
     assertThat(read.value().name).isEqualTo(name);
     assertThat(node.logLines()).isEmpty();
+  }
+
+  /** Counts its instances. A component of type {@code Object} has no generated codec. */
+  @JsonTypeName("counted")
+  record Counted(Object padding) implements PeerMessage {
+    static final AtomicInteger INSTANCES = new AtomicInteger();
+
+    Counted {
+      INSTANCES.incrementAndGet();
+    }
+  }
+
+  @Test
+  void only_a_small_snapshot_is_read_back() {
+    Journal<Counted> journal = node.context().journal(Counted.class, _ -> {});
+    var small = new Counted("x".repeat(HiddenFields.MAX_STORED_BYTES - 100));
+    var large = new Counted("x".repeat(HiddenFields.MAX_STORED_BYTES));
+    Counted.INSTANCES.set(0);
+
+    journal.replace(List.of(large));
+    assertThat(Counted.INSTANCES).hasValue(0);
+    journal.replace(List.of(small));
+    assertThat(Counted.INSTANCES).hasValue(1);
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
     this.file = file;
     this.type = type;
     this.bodies = bodies;
-    this.losses = new LossLog("the archive", log);
+    this.losses = LossLog.ofValuesIn("the archive", log);
   }
 
   @Override

@@ -2,6 +2,7 @@ package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import glomers.core.json.FinalFields;
 import glomers.core.json.HiddenFields;
 import glomers.core.json.Values;
 import glomers.core.json.WritingRules;
@@ -80,7 +81,7 @@ public final class Databind {
   }
 
   private static JsonMapper.Builder builder(JsonLimits limits) {
-    return JsonMapper.builder(limits.factory())
+    return FinalFields.enableIn(JsonMapper.builder(limits.factory()))
         .annotationIntrospector(new Introspector())
         .addModule(
             new SimpleModule()
@@ -89,8 +90,6 @@ public final class Databind {
                 .addDeserializer(JsonNode.class, new AnyValueDeserializer()))
         // The runtime has chosen the record already, whichever key its family uses for the type.
         .disable(MapperFeature.REQUIRE_TYPE_ID_FOR_SUBTYPES)
-        // Jackson writes a final field that is public or has a getter, so it must read it too.
-        .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
         // Preserve clients' numbers exactly, even beyond the precision of a double.
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);

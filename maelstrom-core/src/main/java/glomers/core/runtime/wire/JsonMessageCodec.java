@@ -242,8 +242,8 @@ final class JsonMessageCodec implements MessageCodec {
   }
 
   @Override
-  public PeerBodies newPeerBodies(Consumer<String> log) {
-    return new PeerBodies(this, log);
+  public PeerBodies newPeerBodies(Consumer<String> onLoss) {
+    return new PeerBodies(this, onLoss);
   }
 
   @Override

@@ -57,7 +57,7 @@ public interface MessageCodec {
   MessageEncoder newEncoder(Consumer<byte[]> out);
 
   /** Creates the check of the bodies that one node sends to its peers. */
-  PeerBodies newPeerBodies(Consumer<String> log);
+  PeerBodies newPeerBodies(Consumer<String> onLoss);
 
   /** Returns the format of a body without its envelope, as a node measures and archives it. */
   BodyFormat bodies();

@@ -16,9 +16,9 @@ public final class PeerBodies {
   private final JsonMessageCodec codec;
   private final LossLog losses;
 
-  PeerBodies(JsonMessageCodec codec, Consumer<String> log) {
+  PeerBodies(JsonMessageCodec codec, Consumer<String> onLoss) {
     this.codec = codec;
-    this.losses = new LossLog("a message", log);
+    this.losses = new LossLog(onLoss);
   }
 
   /**
