@@ -44,7 +44,8 @@ public final class PlayPage {
   public static List<String> scripts(String backend) {
     return Stream.concat(
             clusterScripts().stream(),
-            Stream.of(backend + ".js", "own.js", "settings.js", "play.js").map(PlayPage::asset))
+            Stream.of(backend + ".js", "own.js", "settings.js", "shortcuts.js", "play.js")
+                .map(PlayPage::asset))
         .toList();
   }
 

@@ -273,41 +273,7 @@ byId("reload").onclick = () => {
 };
 byId("save").onclick = () => run.repeat({ wish: "save" });
 
-const NODE_KEYS = { a: "ASK", k: "KILL", c: "CUT" };
-let nodeKey = "";
-addEventListener("keydown", (event) => {
-  const key = event.key.toLowerCase();
-  const digit = /^Digit(\d)$/.exec(event.code)?.[1];
-  // The toolbar's menus keep the focus after a choice, and need only the vertical arrows.
-  const ownElements = ["arrowleft", "arrowright"].includes(key) ? ".menu *" : "summary, select, input, .menu *";
-  const isForElement = event.target.matches(ownElements) || ([" ", "enter"].includes(key) && event.target.matches("button, a"));
-  if (!run.view || isForElement || event.ctrlKey || event.metaKey || (event.altKey && digit === undefined)) {
-    return;
-  }
-  if (event.repeat && run.isBusy && /^(arrowleft|arrowright|[ t\d])$/.test(key)) {
-    // A key that is held down would queue moves faster than they are made.
-  } else if (digit !== undefined && nodeKey !== "") {
-    const name = run.view.nodes.find((one) => one.endsWith(digit));
-    name && (nodeKey === "a" ? run.ask(name, 0) : run.choose(NODE_KEYS[nodeKey], name));
-  } else if (digit !== undefined) {
-    const act = event.shiftKey ? "LOSE" : event.altKey ? "TWICE" : "ARRIVE";
-    run.choose(act, "", () => ({ message: run.scene.messages[digit - 1]?.name }));
-  } else if (key === " ") {
-    run.choose("ALL");
-  } else if (key === "p") {
-    toggleAutoplay();
-  } else if (key === "t") {
-    run.choose("WAIT");
-  } else if (key === "arrowleft") {
-    run.back();
-  } else if (key === "arrowright") {
-    run.forward();
-  } else if (!(key in NODE_KEYS)) {
-    return;
-  }
-  nodeKey = key in NODE_KEYS ? key : "";
-  event.preventDefault();
-});
+listenForShortcuts(run, toggleAutoplay);
 
 /** Plays the run of a link. Returns a notice if the page shows anything other than that run, or else an empty string. */
 async function openLink(address) {
