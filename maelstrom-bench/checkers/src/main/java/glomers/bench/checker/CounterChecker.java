@@ -9,11 +9,13 @@ import glomers.bench.json.Json;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -88,6 +90,8 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
         .forEach(acceptable::addPossible);
 
     Map<String, Object> finalReads = new LinkedHashMap<>();
+    // A node may return the same sum to several clients, and in several rounds.
+    Set<String> reported = new HashSet<>();
     if (history.stream().noneMatch(Operation::isFinal)) {
       anomalies.addUndecided(NO_FINAL_PHASE.reason(), NO_FINAL_PHASE.rule());
     }
@@ -104,7 +108,9 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
                 PlainText.format(
                     "%s ended with %s%s",
                     read.node(), Excerpt.of(read.output()), acceptable.insteadOf(sum));
-            anomalies.add(type, () -> wrongSum(type, read, ending, earliest));
+            if (reported.add(ending)) {
+              anomalies.add(type, () -> wrongSum(type, read, ending, earliest));
+            }
           } else if (!acceptable.contains(sum.getAsLong())) {
             String words =
                 "%d additions have an unknown outcome, which leaves too many possible sums to check the final value %s at %s";

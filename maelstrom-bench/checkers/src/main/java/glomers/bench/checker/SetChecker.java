@@ -248,6 +248,7 @@ public record SetChecker(
     private final Map<JsonNode, Element> elements = new LinkedHashMap<>();
     private final Map<String, Operation> lastReads = new HashMap<>();
     private final List<Gone> gone = new ArrayList<>();
+    private final Set<String> incompleteNodes = new HashSet<>();
 
     /** A read that lacks a value which the same node returned earlier. */
     private record Gone(Element element, Operation earlier, Operation read) {}
@@ -434,7 +435,10 @@ public record SetChecker(
           .orElse(anomaly);
     }
 
-    /** Checks that a node's final read contains every acknowledged value. */
+    /**
+     * Checks that a node's final read contains every acknowledged value. A node with several
+     * clients has several final reads, but is reported once.
+     */
     private void checkComplete(Operation read) {
       Set<JsonNode> present = new HashSet<>();
       read.output().forEach(present::add);
@@ -443,7 +447,7 @@ public record SetChecker(
               .filter(element -> element.isKept && element.addition.isOk())
               .filter(element -> !present.contains(element.addition.input()))
               .toList();
-      if (missing.isEmpty()) {
+      if (missing.isEmpty() || !incompleteNodes.add(read.node())) {
         return;
       }
       List<Operation> shown =

@@ -41,6 +41,15 @@ final class CounterCheckerTest {
   }
 
   @Test
+  void a_wrong_sum_counts_once_for_each_node_that_returns_it() {
+    history.ok("n0", "add", "3", 0, 1, "3");
+    for (int client = 0; client < 2; client++) {
+      history.finalRead("n0", 100, 101, "0").finalRead("n1", 100, 101, "0");
+    }
+    assertThat(verdict("n0", "n1").anomalyCounts()).containsEntry("wrong-sum", 2L);
+  }
+
+  @Test
   void an_addition_of_unknown_outcome_may_or_may_not_count() {
     history
         .ok("n0", "add", "10", 0, 1, "10")

@@ -147,6 +147,24 @@ final class SetCheckerTest {
   }
 
   @Test
+  void an_incomplete_node_counts_once_however_many_clients_read_there() {
+    history.ok("n0", "broadcast", "7", 0, 10, "7");
+    for (int client = 0; client < 2; client++) {
+      history
+          .finalRead("n0", 10_000, 10_001, "[7]")
+          .finalRead("n1", 10_000, 10_001, client == 0 ? "[7]" : "[]")
+          .finalRead("n2", 10_000, 10_001, "[]");
+    }
+    Verdict verdict = verdict("n0", "n1", "n2");
+    assertThat(verdict.anomalyCounts()).containsEntry("incomplete-node", 2L);
+    assertThat(verdict.anomalies())
+        .map(Anomaly::description)
+        .containsOnlyOnce(
+            "n1 still lacks 1 acknowledged value at 10 s: 7",
+            "n2 still lacks 1 acknowledged value at 10 s: 7");
+  }
+
+  @Test
   void a_missing_final_read_is_reported() {
     history
         .ok("n0", "broadcast", "7", 0, 10, "7")
