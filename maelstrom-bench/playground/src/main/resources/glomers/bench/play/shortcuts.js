@@ -6,7 +6,17 @@
 const NODE_KEYS = { a: "ASK", k: "KILL", c: "CUT" };
 
 /**
- * Makes the playground's keyboard shortcuts work.
+ * Returns whether the focused element needs a key that may be a shortcut. The other keys that operate a control, such as Enter
+ * and the vertical arrows, are no shortcuts.
+ * @param {Element} focused
+ * @param {string} key
+ */
+function needsKey(focused, key) {
+  return focused.matches("textarea, input:not([type=checkbox])") || (key === " " && focused.matches("button, input, select, summary"));
+}
+
+/**
+ * Makes the playground's keyboard shortcuts work, wherever the focus is.
  * @param {Run} run
  * @param {() => unknown} toggleAutoplay
  */
@@ -14,14 +24,20 @@ function listenForShortcuts(run, toggleAutoplay) {
   /** @type {string | undefined} The move that waits for a node's number. */
   let pendingAct;
   addEventListener("keydown", (event) => {
-    const target = /** @type {Element} */ (event.target);
+    const focused = /** @type {Element} */ (event.target);
     const key = event.key.toLowerCase();
-    const digit = /^Digit(\d)$/.exec(event.code)?.[1];
-    // The toolbar's menus keep the focus after a choice, and need only the vertical arrows.
-    const ownElements = ["arrowleft", "arrowright"].includes(key) ? ".menu *" : "summary, select, input, .menu *";
-    const isForElement = target.matches(ownElements) || ([" ", "enter"].includes(key) && target.matches("button, a"));
-    if (!run.view || isForElement || event.ctrlKey || event.metaKey || (event.altKey && digit === undefined)) {
+    // Shift and Alt change the character of a key in the top row, but not its code.
+    const digit = /^Digit(\d)$/.exec(event.code)?.[1] ?? /^\d$/.exec(key)?.[0];
+    if (!run.view || needsKey(focused, key) || event.ctrlKey || event.metaKey || (event.altKey && digit === undefined)) {
       return;
+    }
+    if (key === "escape") {
+      pendingAct = undefined;
+      return;
+    }
+    // A toolbar's menu keeps the focus after a choice. These keys would choose another option, and so replace the run.
+    if (focused.matches("select") && /^(.|pageup|pagedown)$/.test(key)) {
+      event.preventDefault();
     }
     if (event.repeat && run.isBusy && /^(arrowleft|arrowright|[ t\d])$/.test(key)) {
       // A key that is held down would queue moves faster than they are made.
@@ -50,5 +66,7 @@ function listenForShortcuts(run, toggleAutoplay) {
     }
     pendingAct = NODE_KEYS[key];
     event.preventDefault();
+    // A node's menu lists the moves of the state in which it was opened.
+    /** @type {HTMLElement | null} */ (document.querySelector(".menu:popover-open"))?.hidePopover();
   });
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the playground in a real browser, with a program that has several steps. */
 @Tag("integration")
@@ -220,6 +221,92 @@ final class PlayPageTest {
         .isTrue();
     after("null");
     assertThat(text("#done .now")).contains("broadcast 1");
+  }
+
+  /** Presses keys as a player does, and waits for their moves. */
+  private void press(String... keys) throws InterruptedException {
+    for (String key : keys) {
+      browser.page().keyboard().press(key);
+      after("null");
+    }
+  }
+
+  private String address() {
+    return browser.evaluate("location.hash").asString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#node-count", "#step-choice", "#disk", "#shortcuts summary", "#link"})
+  void a_shortcut_works_wherever_the_focus_is(String control) throws InterruptedException {
+    follow("#broadcast~5/hub/ask~n0~broadcast~1");
+    browser.page().focus(control);
+    press("t", "1", "k", "2");
+    assertThat(address()).matches("#broadcast~5/hub/ask~n0~broadcast~1/wait/arrive~[^/]+/kill~n2");
+
+    press("p");
+    assertThat(text("#done")).contains("restart n2");
+  }
+
+  @Test
+  void no_other_key_chooses_an_option_of_a_focused_menu() throws InterruptedException {
+    follow("#broadcast~5/flood/ask~n0~broadcast~1");
+    browser.page().focus("#step-choice");
+    press("r", "PageDown");
+    browser.page().focus("#node-count");
+    press("PageUp", "Shift+Numpad1"); // Playwright's keypad types digits only with Shift.
+    assertThat(address()).matches("#broadcast~5/flood/ask~n0~broadcast~1/lose~[^/]+");
+  }
+
+  @Test
+  void the_keyboard_operates_the_toolbar_and_the_folds() throws InterruptedException {
+    browser.page().focus("#node-count");
+    press("End", "ArrowUp");
+    assertThat(address()).startsWith("#broadcast~4/flood");
+    browser.page().focus("#step-choice");
+    press("ArrowDown");
+    assertThat(selectedStep()).isEqualTo("retry");
+
+    follow("#broadcast/hub/ask~n0~broadcast~1/wait");
+    browser.page().focus("#disk");
+    press("Space");
+    browser.page().focus("#shortcuts summary");
+    press("Space");
+    assertThat(browser.page().isVisible("#shortcuts dl")).isTrue();
+    press("Enter");
+    assertThat(browser.page().isVisible("#shortcuts dl")).isFalse();
+    assertThat(address()).isEqualTo("#broadcast/hub~disk/ask~n0~broadcast~1/wait");
+  }
+
+  @Test
+  void the_keyboard_operates_the_menu_of_a_node_and_a_shortcut_closes_it()
+      throws InterruptedException {
+    browser.page().focus("[data-node=n1]");
+    press("Enter", "Tab", "Tab", "Space");
+    assertThat(text("#done .now")).isEqualTo("crash n1");
+    press("Enter", "Escape");
+    assertThat(browser.page().isVisible(".menu")).isFalse();
+
+    press("Enter", "k", "1");
+    assertThat(text("#done .now")).startsWith("restart n1");
+    assertThat(browser.page().isVisible(".menu")).isFalse();
+    assertThat(browser.evaluate("document.activeElement.dataset.node").asString()).isEqualTo("n1");
+  }
+
+  @Test
+  void a_text_field_keeps_all_keys() throws InterruptedException {
+    String before = address();
+    after("byId('main').appendChild(element('input', { id: 'field' })).focus()");
+    press("t", "k", "1", "ArrowRight");
+    assertThat(browser.page().inputValue("#field")).isEqualTo("tk1");
+    assertThat(address()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "k", "c"})
+  void escape_cancels_a_key_that_waits_for_a_node(String key) throws InterruptedException {
+    click(".call");
+    press(key, "Escape", "1");
+    assertThat(text("#done .now")).startsWith("deliver");
   }
 
   @Test
