@@ -84,7 +84,8 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, L
         }
       }
       for (JsonNode part : json) {
-        if (part.isContainer()) {
+        // A request's ID is a list too, and would fill the label before the request's value.
+        if (part.isContainer() && part != json.get("id")) {
           collect(part, values);
         } else if (json.isArray() && !NODE.matcher(part.asString("")).matches()) {
           values.add(JsonSummary.brief(part));

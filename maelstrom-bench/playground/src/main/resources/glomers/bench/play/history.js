@@ -49,9 +49,11 @@ function describeMove({ view, future, kind }, index) {
 function messageLines(view) {
   /** @type {(sent: Sent) => boolean} */
   const isDropped = (sent) => !Run.isFlying(sent, view) && sent.message.fate !== "DELIVERED";
+  /** @type {(sent: Sent) => string} A label may abbreviate what distinguishes two messages, and a retry has a new ID. */
+  const contentOf = (sent) => JSON.stringify({ ...bodyOf(sent), msg_id: undefined, in_reply_to: undefined });
   const groups = Map.groupBy(
     view.sent.filter(({ message }) => message.sentNanos >= 0),
-    (sent) => (isDropped(sent) ? `${sent.message.src} ${sent.message.dest} ${sent.message.fate} ${sent.words}` : sent),
+    (sent) => (isDropped(sent) ? `${sent.message.src} ${sent.message.dest} ${sent.message.fate} ${contentOf(sent)}` : sent),
   );
   return [...groups.values()].map(([sent, ...repeats]) => {
     const { id, sentNanos, src, dest } = sent.message;

@@ -453,6 +453,16 @@ final class PlayPageTest {
   }
 
   @Test
+  void the_timeline_does_not_count_different_messages_with_equal_labels_as_repeats()
+      throws InterruptedException {
+    follow("#broadcast/flood/ask~n0~broadcast~1/ask~n0~broadcast~2/lose~n0:n1.0/lose~n0:n1.1");
+    after("run.view.sent.forEach((sent) => (sent.words = 'forward …')), drawPast()");
+    assertThat(browser.page().locator("#past li.amiss").allInnerTexts())
+        .hasSize(2)
+        .allMatch(line -> line.endsWith("lost"));
+  }
+
+  @Test
   void a_message_in_flight_does_not_get_the_mark_of_an_earlier_one_that_was_dropped()
       throws InterruptedException {
     String marks = "document.querySelectorAll('.board .missed').length";
