@@ -92,7 +92,10 @@ async function search() {
     const found = await query("search", from, { tried });
     tried += found.runs ?? MAX_SEARCHED;
     if (searched === from && run.view === from && found.choices?.length > 0) {
-      run.go(from.choices, found.choices.slice(from.choices.length)); // to walk through it
+      const moves = found.choices.slice(from.choices.length);
+      if (await run.go(from.choices, moves)) {
+        cluster.verdict.append(element("p", {}, `The search found a failure. Next leads there in ${Format.plural(moves.length, "move")}.`));
+      }
       return;
     }
   }
@@ -216,7 +219,7 @@ function drawTable() {
     element(
       "p",
       { class: "quiet" },
-      "✓ tolerated, ✗ claimed but fails, – not claimed. Costs are simulated with a message latency of 100 ms.",
+      "✓ tolerated, ✗ fails, – not claimed. Costs are simulated with a message latency of 100 ms.",
     ),
     ...[...limited].map(([limits, steps]) =>
       element("p", { class: "quiet" }, `* A weaker guarantee when nodes crash (${steps.join(", ")}): ${limits}.`),

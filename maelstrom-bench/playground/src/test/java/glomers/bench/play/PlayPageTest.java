@@ -434,6 +434,7 @@ final class PlayPageTest {
     assertThat(text(".verdict")).contains("weaker guarantee when nodes crash", guarantee);
     browser.await(() -> !text("#table").contains("…"));
     assertThat(text("#table")).contains("✓*", "(gossip, star, hub)", guarantee);
+    assertThat(text("#table")).as("a step may claim nothing").contains("✗ fails");
   }
 
   @Test

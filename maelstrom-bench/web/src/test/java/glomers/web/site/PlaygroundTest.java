@@ -146,6 +146,25 @@ final class PlaygroundTest extends SharedBrowser {
   }
 
   @Test
+  void the_label_of_a_forwarded_write_shows_its_message() throws InterruptedException {
+    play("kafka/leader/ask~n1~send~{\"key\":\"k\",\"msg\":7}");
+    assertThat(site.text("#past")).containsPattern("forward .*message=7");
+    assertThat(site.text(".arrive")).endsWith("forward k=7");
+  }
+
+  @Test
+  void a_search_says_that_it_found_a_failure_and_next_leads_there() throws InterruptedException {
+    play("broadcast/list/ask~n0~read~null");
+    site.run("search()");
+    assertThat(site.text(".verdict")).contains("The search found a failure. Next leads there");
+    while (!site.text("#upcoming").isEmpty()) {
+      next();
+    }
+    assertThat(site.run("cluster.figure.dataset.look")).isEqualTo("bad");
+    assertThat(site.text(".verdict")).doesNotContain("The search");
+  }
+
+  @Test
   void next_elects_a_leader_and_serves_a_request_before_it_restarts_the_crashed_leader()
       throws InterruptedException {
     play("kafka/raft/all/all/all/all/kill~n0");
