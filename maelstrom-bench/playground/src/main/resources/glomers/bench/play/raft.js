@@ -41,7 +41,11 @@ class RaftDrawing {
     if (active.length > 0) {
       return `${listed(active)}.`;
     }
-    return Object.keys(view.sight.raft).length > 0 ? "There is no leader. A ring shows how much of its node's election timeout is left." : undefined;
+    if (Object.keys(view.sight.raft).length === 0) {
+      return undefined;
+    }
+    const unknown = view.nodes.filter((name) => !view.down.includes(name) && !RaftDrawing.stateOf(view, name));
+    return unknown.length > 0 ? `The state of ${listed(unknown)} is unknown.` : "There is no leader. A ring shows how much of its node's election timeout is left.";
   }
 
   /**
@@ -84,7 +88,7 @@ class RaftDrawing {
       ...["Node", "Term", "Timer", "Commit index"].map((text) => heading(text)),
       ...(length > 0 ? indexes.map((index) => heading(`Entry ${index}`)) : [heading("Log")]),
     ];
-    const rows = view.nodes.map((name) => RaftDrawing.#row(name, RaftDrawing.stateOf(view, name), indexes));
+    const rows = view.nodes.map((name) => RaftDrawing.#row(view, name, indexes));
     this.box.replaceChildren(
       element("table", {}, element("thead", {}, element("tr", {}, ...headings)), element("tbody", {}, ...rows)),
       length > 0 ? element("p", { class: "quiet" }, legend) : "",
@@ -127,14 +131,16 @@ class RaftDrawing {
   }
 
   /**
+   * @param {View} view
    * @param {string} name
-   * @param {RaftState | undefined} state
    * @param {number[]} indexes
    */
-  static #row(name, state, indexes) {
-    const heading = element("th", { scope: "row" }, name, element("small", {}, state?.role ?? "down"));
+  static #row(view, name, indexes) {
+    const state = RaftDrawing.stateOf(view, name);
+    const isDown = view.down.includes(name);
+    const heading = element("th", { scope: "row" }, name, element("small", {}, state?.role ?? (isDown ? "down" : "unknown")));
     if (!state) {
-      return element("tr", {}, heading, element("td", { colspan: 3 + Math.max(1, indexes.length) }));
+      return element("tr", {}, heading, element("td", { colspan: 3 + Math.max(1, indexes.length) }, isDown ? null : "no result from raftState()"));
     }
     const { role, term, log, commitIndex, timeoutMillis, remainingMillis } = state;
     const timer = role === "leader" || timeoutMillis <= 0 ? "–" : `${Math.max(0, remainingMillis)} ms`;
