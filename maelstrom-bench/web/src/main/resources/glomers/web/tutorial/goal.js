@@ -299,8 +299,8 @@ async function checkGoal() {
   const failedCase = cases ? await attempt.runCases(cases) : undefined;
   // A failure of the script or of a quick run is reported before a failed case, because the cluster can show it. Nodes that have
   // exhausted one budget of work would only exhaust the next, and only a case knows which line created a rejected promise.
-  // An unknown receiver would only abort a run, which then has no hint.
-  if (failedCase?.kinds?.some((kind) => ["storm", "envelope"].includes(kind)) || (failedCase?.kinds?.includes("crash") && failedCase.advice?.kind === "rejection")) {
+  // An unknown receiver would only abort a run, which then has no hint. A silent node would crash the peer that waits for it.
+  if (failedCase?.kinds?.some((kind) => ["storm", "envelope", "silent-node"].includes(kind)) || (failedCase?.kinds?.includes("crash") && failedCase.advice?.kind === "rejection")) {
     attempt.explainCase(failedCase);
     return;
   }

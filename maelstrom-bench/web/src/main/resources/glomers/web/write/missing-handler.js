@@ -21,7 +21,7 @@ function adviseOnMissingHandler(output, input) {
       reply ? src === reply.dest && body.msg_id === reply.body.in_reply_to : body.type === loggedType && body.msg_id === undefined,
     );
     const text = type.endsWith("_ok")
-      ? `A node received “${type}”, which replies to a message that was sent with send. To wait for a reply, send the request with rpc.`
+      ? `A node received “${type}”, but not as the reply to a request. Either the request was sent with send instead of rpc, or “${type}” was sent with send instead of reply.`
       : `Your node has no handler for “${type}” messages yet. Add a function named ${type} to handlers.`;
     // A run can succeed although a node rejects a message of another node, but not if it rejects those of its clients.
     return { text, lines: [], isMissingHandler: true, isFatal: sender.startsWith("c") };
