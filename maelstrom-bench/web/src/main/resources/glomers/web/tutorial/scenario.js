@@ -53,6 +53,16 @@ class Scenario {
     return nowOf(this.view) / 1e6;
   }
 
+  /** The messages between servers so far, whatever their fate. */
+  get sent() {
+    return this.view.sent.map(Scenario.#message);
+  }
+
+  /** The messages that have arrived. */
+  get delivered() {
+    return this.view.sent.filter((sent) => sent.message.fate === "DELIVERED" && !Run.isFlying(sent, this.view)).map(Scenario.#message);
+  }
+
   /** The messages in flight. A move refers to a message by its `name`. */
   get inFlight() {
     return this.view.sent.filter((sent) => Run.isFlying(sent, this.view)).map(Scenario.#message);

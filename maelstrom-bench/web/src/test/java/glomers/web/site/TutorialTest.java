@@ -276,6 +276,86 @@ final class TutorialTest extends SharedBrowser {
     assertThat(site.await("#feedback", advice + "|Goal reached")).startsWith("Not reached yet");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "lose~n0:n1.0/lose~n1:n0.0, The write of 1 has not arrived",
+    "arrive~n0:n1.0/lose~n1:n0.0, The write of 2 has not arrived",
+    "cut~n1/all, A partition has dropped a write",
+    "lose~n0:n1.0/lose~n1:n0.0/wait/wait/all, Goal reached"
+  })
+  void replicas_diverge_only_once_every_write_has_arrived(String moves, String result)
+      throws InterruptedException {
+    tutorial.open("diverge");
+    play("ask~n0~txn~[[\"w\",1,1]]/ask~n1~txn~[[\"w\",1,2]]/" + moves);
+    assertThat(site.text("#feedback")).contains(result);
+  }
+
+  @Test
+  void two_leaders_are_not_expected_while_a_node_is_down() throws Exception {
+    tutorial.open("two-leaders");
+    play("cut~n1/kill~n0");
+    assertThat(site.text("#feedback")).startsWith("Not reached yet. A node is down");
+  }
+
+  @Test
+  void a_goal_that_forbids_dropping_a_message_is_not_reached_with_one() throws Exception {
+    tutorial.open("crash-a-node");
+    play("ask~n0~broadcast~2/lose~n0:n1.1/kill~n2/kill~n2");
+    assertThat(site.text("#feedback")).startsWith("Not reached yet. You have dropped a message");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cut~n2/WRITE                                      | Step 3: partition the leader n1, and reconnect n2.
+          cut~n2/WRITE/kill~n1                              | Step 3: reconnect n2.
+          cut~n2/WRITE/kill~n1/cut~n2                       | Step 4: let n2 win
+          cut~n2/WRITE/kill~n1/cut~n2/wait/all/all          | Goal reached
+          cut~n2/WRITE/kill~n1/kill~n0/cut~n2               | Step 4: let n2 win
+          cut~n2/ask~n1~write~[1,1]/kill~n1                 | Step 2: no write is acknowledged
+          kill~n2/WRITE                                     | Step 3: restart n2
+          WRITE                                             | Every node has every committed entry
+          WRITE/cut~n2/ask~n1~write~[1,2]/all/all           | Step 3: partition the leader n1, and reconnect n2.
+          cut~n1/wait/all/all/ask~n0~write~[1,1]/all/all/kill~n0 | Step 3: reconnect n1.
+          """)
+  void a_committed_write_stays_committed_after_a_crash(String moves, String result)
+      throws InterruptedException {
+    tutorial.open("lose-a-write");
+    play(moves.replace("WRITE", "ask~n1~write~[1,1]/all/all"));
+    assertThat(site.text("#feedback")).contains(result);
+  }
+
+  @Test
+  void only_a_crashed_raft_node_is_shown_as_down() throws Exception {
+    tutorial.playReplaced("replicate", "log.push(entry);", "log.push(entries);");
+    play("all");
+    assertThat(site.text("#own")).contains("no result from raftState()").doesNotContain("down");
+
+    play("all/kill~n1");
+    assertThat(tutorial.page().locator("#own .raft tbody small").allTextContents())
+        .containsExactly("unknown", "down", "unknown");
+    assertThat(site.text("#own .verdict"))
+        .contains("The state of n0 and n2 is unknown")
+        .doesNotContain("no leader");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          reply(request, { type: 'forward_ok' }) | send(request.src, { type: 'forward_ok' })
+          sendReliably(peer, { type              | send(peer, { type
+          """)
+  void an_acknowledgement_that_is_no_reply_names_both_possible_bugs(String part, String bug)
+      throws InterruptedException {
+    tutorial.playReplaced("3c", part, bug);
+    assertThat(tutorial.check()).contains("send instead of rpc", "send instead of reply");
+  }
+
   @Test
   void a_leader_is_said_to_catch_up_only_if_it_has_the_committed_entry() throws Exception {
     tutorial.open("lose-a-write");
