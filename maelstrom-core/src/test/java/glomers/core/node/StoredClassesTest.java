@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.json.HiddenFields;
 import glomers.core.message.EchoVerbs;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -157,6 +159,69 @@ final class StoredClassesTest {
     read.getSums().put("n2", 7L);
     assertThat(read.view).containsOnlyKeys("n0", "n1", "n2");
     assertThat(node.logLines()).isEmpty();
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+  sealed interface Change {}
+
+  record Increment(long delta) implements Change {}
+
+  /** Has derived fields whose JSON depends on an order of insertion, and on the declared type. */
+  static final class History {
+    public final List<Change> changes;
+    public final Map<Change, Boolean> index = new LinkedHashMap<>();
+    public final Set<Change> sorted = new TreeSet<>(Comparator.comparing(Change::toString));
+
+    @JsonCreator
+    History(@JsonProperty("changes") List<Change> changes) {
+      this.changes = changes;
+      changes.forEach(change -> index.put(change, true));
+      sorted.addAll(changes);
+    }
+  }
+
+  @JsonTypeName("history")
+  record OfHistory(History value) implements PeerMessage {}
+
+  @ParameterizedTest
+  @EnumSource
+  void a_rebuilt_field_may_have_its_keys_in_another_order_and_polymorphic_elements(Place place) {
+    var stored = new History(List.of(new Increment(1), new Increment(2)));
+    stored.index.put(new Increment(1), stored.index.remove(new Increment(1)));
+
+    History read = roundTrip(place, OfHistory.class, List.of(new OfHistory(stored))).value();
+
+    assertThat(read.index).isEqualTo(stored.index);
+    assertThat(read.sorted).isInstanceOf(TreeSet.class).hasSize(2);
+  }
+
+  static final class CopyingGetter {
+    private final List<Long> deltas;
+
+    CopyingGetter() {
+      deltas = null;
+    }
+
+    CopyingGetter(long delta) {
+      deltas = List.of(delta);
+    }
+
+    public List<Long> getDeltas() {
+      return List.copyOf(deltas);
+    }
+  }
+
+  @JsonTypeName("copying")
+  record OfCopyingGetter(CopyingGetter value) implements PeerMessage {}
+
+  @ParameterizedTest
+  @EnumSource
+  void a_final_field_is_read_although_its_getter_fails_until_then(Place place) {
+    var stored = new OfCopyingGetter(new CopyingGetter(5));
+
+    OfCopyingGetter read = roundTrip(place, OfCopyingGetter.class, List.of(stored));
+
+    assertThat(read.value().getDeltas()).containsExactly(5L);
   }
 
   static final class FinalRecordKeys {
