@@ -291,10 +291,12 @@ final class TutorialTest extends SharedBrowser {
   }
 
   @Test
-  void two_leaders_are_not_expected_while_a_node_is_down() throws Exception {
+  void two_leaders_are_not_expected_while_no_election_can_succeed() throws Exception {
     tutorial.open("two-leaders");
     play("cut~n1/kill~n0");
     assertThat(site.text("#feedback")).startsWith("Not reached yet. A node is down");
+    play("cut~n1/cut~n0");
+    assertThat(site.text("#feedback")).contains("Only two connected nodes can elect a leader");
   }
 
   @Test
@@ -313,7 +315,9 @@ final class TutorialTest extends SharedBrowser {
           cut~n2/WRITE/kill~n1                              | Step 3: reconnect n2.
           cut~n2/WRITE/kill~n1/cut~n2                       | Step 4: let n2 win
           cut~n2/WRITE/kill~n1/cut~n2/wait/all/all          | Goal reached
-          cut~n2/WRITE/kill~n1/kill~n0/cut~n2               | Step 4: let n2 win
+          cut~n2/WRITE/kill~n1/kill~n0/cut~n2               | n2 needs a second vote. Select n0, and then Restart
+          cut~n2/WRITE/cut~n0/cut~n1/cut~n2                 | n2 needs a second vote. Select n0, and then Reconnect
+          kill~n1                                           | there is no leader to send one to
           cut~n2/ask~n1~write~[1,1]/kill~n1                 | Step 2: no write is acknowledged
           kill~n2/WRITE                                     | Step 3: restart n2
           WRITE                                             | Every node has every committed entry
