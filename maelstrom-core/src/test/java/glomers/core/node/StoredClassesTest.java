@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.core.json.HiddenFields;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.KeyValueVerbs.ReadOk;
@@ -193,6 +194,54 @@ final class StoredClassesTest {
 
     assertThat(read.index).isEqualTo(stored.index);
     assertThat(read.sorted).isInstanceOf(TreeSet.class).hasSize(2);
+  }
+
+  interface Quorum {}
+
+  record Majority(int of) implements Quorum {}
+
+  static final class Position {
+    public int index;
+  }
+
+  /** Has derived fields whose JSON depends on their classes. */
+  static final class Config {
+    public final int nodes;
+    public final Quorum quorum;
+    public final Set<Count> counts = new TreeSet<>(Comparator.comparing(Count::count));
+
+    @JsonCreator
+    Config(@JsonProperty("nodes") int nodes) {
+      this.nodes = nodes;
+      quorum = new Majority(nodes);
+      counts.add(new Count(nodes));
+    }
+  }
+
+  static final class Unwrapping {
+    private final Position position = new Position();
+
+    @JsonUnwrapped
+    public Position getPosition() {
+      return position;
+    }
+  }
+
+  @JsonTypeName("config")
+  record OfConfig(Config config, Unwrapping unwrapping) implements PeerMessage {}
+
+  @ParameterizedTest
+  @EnumSource
+  void a_final_field_may_have_an_interface_as_its_type_or_hold_messages_or_be_unwrapped(
+      Place place) {
+    var stored = new OfConfig(new Config(3), new Unwrapping());
+    stored.unwrapping().getPosition().index = 5;
+
+    OfConfig read = roundTrip(place, OfConfig.class, List.of(stored));
+
+    assertThat(read.config().quorum).isEqualTo(new Majority(3));
+    assertThat(read.config().counts).isInstanceOf(TreeSet.class).containsExactly(new Count(3));
+    assertThat(read.unwrapping().getPosition().index).isEqualTo(5);
   }
 
   static final class CopyingGetter {
